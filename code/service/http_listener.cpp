@@ -196,6 +196,7 @@ class Connection final : public HttpAnswer, public std::enable_shared_from_this<
       return write_whole(413, "text/plain", "the request is too large\n");
     }
     if (error == http::error::header_limit) {
+      still_heard_ = std::uint64_t{8} * limits_.header_bytes;
       return write_whole(431, "text/plain", "the header is too large\n");
     }
     static const auto& of_http = http::make_error_code(http::error::bad_method).category();
@@ -272,11 +273,14 @@ class Connection final : public HttpAnswer, public std::enable_shared_from_this<
     hear_out();
   }
   // If the client still speaks when the connection is closed, the system takes back what the client
-  // has not read yet, and that is why it was refused.
+  // has not read yet, and that is why it was refused. But to listen takes time from honest clients,
+  // so only as much is heard as somebody may send by mistake.
   void hear_out() {
     stream_.async_read_some(asio::buffer(ignored_),
-                            [self = shared_from_this()](error_code error, std::size_t) {
-                              error ? self->hang_up() : self->hear_out();
+                            [self = shared_from_this()](error_code error, std::size_t bytes) {
+                              if (error || bytes > self->still_heard_) return self->hang_up();
+                              self->still_heard_ -= bytes;
+                              self->hear_out();
                             });
   }
 
@@ -300,6 +304,7 @@ class Connection final : public HttpAnswer, public std::enable_shared_from_this<
   bool writes_ = false;        // now
   std::uint64_t request_ = 0;  // changes when one comes and when it is answered
   std::array<char, 4096> ignored_ = {};
+  std::uint64_t still_heard_ = 2 * limits_.body_bytes;  // bytes, after the last answer
 };
 
 }  // namespace

@@ -243,6 +243,12 @@ class Limits(OneMember):
             client.sendall(text)
             return b"".join(iter(lambda: client.recv(4096), b""))
 
+    def test_a_client_that_goes_on_and_on_after_its_refusal_is_hung_up_on(self):
+        for beginning in (b"GET / HTTP/1.1\r\nLong: ",
+                          b"POST /v3/kv/put HTTP/1.1\r\nContent-Length: 7000000000\r\n\r\n"):
+            with self.assertRaises(ConnectionError):
+                self.say(beginning + b"x" * (64 << 20))
+
     def test_headers_and_bodies_have_an_end(self):
         self.assertIn(b" 431 ", self.say(b"GET / HTTP/1.1\r\nLong: " + b"x" * 9000))
         self.assertIn(b" 413 ", self.say(b"POST /v3/kv/put HTTP/1.1\r\n"
