@@ -19,6 +19,8 @@ struct StateSummary {
   LogIndex last_applied = {};
   LogPosition last = {};    ///< the end of its log
   LogIndex log_start = {};  ///< the index before its first entry
+
+  friend bool operator==(const StateSummary&, const StateSummary&) = default;
 };
 
 inline StateSummary summary_of(const View& view) {

@@ -141,6 +141,11 @@ class EffectsOf {
   bool message_refused = false;   ///< the input was a message that no honest server sends
   bool message_ignored = false;   ///< the input was a message that this server does not heed now
 
+  /// Whether there is nothing to do, as after most ticks.
+  bool empty() const {
+    return !save.needed() && messages.empty() && !piece && !apply.needed() && answers.empty();
+  }
+
   /// The answer with this ticket; empty if this step has none.
   Answer answer_to(Ticket ticket) const {
     for (const Answered& one : answers) {

@@ -62,7 +62,7 @@ const Log& log_of(const Stage& stage, ServerId server) { return *stage.view(serv
 // Of what the server has given up, the invariants know what it was; nobody does where they are off.
 bool is_committed_on(const Stage& stage, ServerId server, std::string_view command) {
   const View view = stage.view(server);
-  for (LogIndex index{1}; index <= view.commit_index; index = index.next()) {
+  for (LogIndex index = view.commit_index; index > LogIndex{}; index = index.previous()) {
     const Entry* entry =
         view.log->contains(index) ? &(*view.log)[index] : stage.invariants().committed(index);
     if (entry && entry->kind == EntryKind::command && entry->command.bytes() == command)

@@ -120,6 +120,7 @@ class Server {
     onlooker_.step_begins(node_);
     node_.step(event, effects_);
     door_.address(effects_.messages, node_, asked);
+    if (effects_.empty()) return onlooker_.step_ended(node_, effects_, last_save_);
     step_ended();
   }
   /// A client wants this command executed. It is proposed by the next proceed(), together with all
@@ -294,12 +295,13 @@ void Server<NodeType, Machine, Onlooker>::completed(const storage::DiskCompletio
 // [step-ended]
 template <class NodeType, StateMachine Machine, class Onlooker>
 void Server<NodeType, Machine, Onlooker>::step_ended() {
-  Due due{.messages = std::exchange(effects_.messages, {}), .apply = effects_.apply};
+  Due due{.apply = effects_.apply};
   if constexpr (Compacts<NodeType>) install_when_due(due);
   if (effects_.save.needed()) last_save_ = log_.write(effects_.save, log_of(node_));
-  if constexpr (WritesInParallel<NodeType>) send_ahead(due);
   onlooker_.step_ended(node_, effects_, last_save_);
   due.save = last_save_;
+  due.messages = std::exchange(effects_.messages, {});
+  if constexpr (WritesInParallel<NodeType>) send_ahead(due);
   for (const Answered& answered : effects_.answers) {
     // A read promises nothing, so it waits for no disk.
     if (read_requests_.answered(answered)) continue;

@@ -38,35 +38,42 @@ VirtualTime Contacts::soon(const Stage& stage) {
   return stage.setup().tick * (shortest - timing.heartbeat_interval) / 3;
 }
 
-void Contacts::look(const Stage& stage, VirtualTime now) {
-  now_ = now;
+void Contacts::look(const Stage& stage) {
   const VirtualTime time = soon(stage);
-  const ServerSet working = working_servers(stage, time);
+  working_ = working_servers(stage, time);
   // A number between theirs that no server has is in touch with nobody.
   seats_ = ServerSet::first(static_cast<unsigned>(std::bit_width(stage.servers().bits())));
   for (const ServerId a : seats_) {
-    since_.resize(std::max(since_.size(), place_of(a, a) + 1), now);
+    since_.resize(std::max(since_.size(), place_of(a, a) + 1), never);
     for (const ServerId b : ServerSet::first(a.value)) {
-      const bool both = working.contains(a) && working.contains(b);
-      if (both && stage.reaches(a, b, time) && stage.reaches(b, a, time)) continue;
-      since_[place_of(a, b)] = now;
+      const bool both = working_.contains(a) && working_.contains(b);
+      const bool in_touch = both && stage.reaches(a, b, time) && stage.reaches(b, a, time);
+      VirtualTime& since = since_[place_of(a, b)];
+      since = in_touch ? std::min(since, now_) : never;
     }
   }
 }
 
+void Contacts::look_at_servers(const Stage& stage) {
+  if (working_servers(stage, soon(stage)) != working_) look(stage);
+}
+
 void Contacts::interrupt(ServerId a, ServerId b) {
-  if (seats_.contains(a) && seats_.contains(b)) since_[place_of(a, b)] = now_;
+  if (!seats_.contains(a) || !seats_.contains(b)) return;
+  VirtualTime& since = since_[place_of(a, b)];
+  since = std::max(since, now_);
+}
+
+bool Contacts::between(ServerId a, ServerId b, VirtualTime time) const {
+  const std::size_t place = place_of(a, b);
+  return place < since_.size() && now_ - since_[place] > time;
 }
 
 ServerSet Contacts::of(ServerId server, VirtualTime time) const {
-  const auto lasts = [&](ServerId a, ServerId b) {
-    const std::size_t place = place_of(a, b);
-    return place < since_.size() && now_ - since_[place] > time;
-  };
   ServerSet others;
-  if (!lasts(server, server)) return others;
+  if (!between(server, server, time)) return others;
   for (const ServerId other : seats_) {
-    if (lasts(server, other)) others.add(other);
+    if (between(server, other, time)) others.add(other);
   }
   return others;
 }

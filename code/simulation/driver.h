@@ -78,6 +78,9 @@ class Driver {
   virtual void crash(Random& random) = 0;
   /// The node takes one step. Only while waits() says no.
   virtual void step(const Input& input) = 0;
+  /// Likewise, for a tick. False if it was *quiet*: it has moved the timers and nothing else, so
+  /// that there is nothing to tell, to judge or to perform.
+  virtual bool tick() = 0;
   /// A client asks, with a ticket of no other request that is not answered. Likewise a step.
   virtual void request(Ticket ticket, const Command& command) = 0;
   /// A client reads, likewise. Nothing happens if the node answers no reads.
@@ -131,6 +134,8 @@ class Driver {
   virtual std::expected<Saved, std::string> on_disk() const = 0;
   /// The state, which may be ahead of the disk. Of a stopped server, that in which it stopped.
   virtual View view() const = 0;
+  /// The part of the view that is quick to get.
+  virtual const StateSummary& summary() const = 0;
   virtual const KeyValueStore& store() const = 0;
   /// Up to where the store has executed the log.
   virtual LogIndex applied() const = 0;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 
 #include "core/majority.h"
 #include "simulation/stage.h"
@@ -39,17 +40,17 @@ bool decide(ServerSet servers, const Configuration& members) {
 
 // Whether it is in a later term, and stands for election there or has done so.
 bool has_stood_later(const Stage& stage, ServerId server, Term term) {
-  const TermAndVote now = stage.view(server).term_and_vote;
+  const TermAndVote now = stage.summary(server).term_and_vote;
   return now.current_term > term && now.voted_for == server;
 }
 
 bool has_later_term(const Stage& stage, ServerId server, Term term) {
-  return stage.view(server).term_and_vote.current_term > term;
+  return stage.summary(server).term_and_vote.current_term > term;
 }
 
 bool leads(const Stage& stage, ServerId server) {
   return stage.running(server) && !stage.paused(server) &&
-         stage.view(server).role == RoleName::leader;
+         stage.summary(server).role == RoleName::leader;
 }
 
 // A server that has restarted does not know how far its log is committed, and may lead before it
@@ -66,7 +67,9 @@ LogIndex committed_in(const Stage& stage, const View& leader) {
 
 void Liveness::begin(const Stage& stage) {
   seen_ = stage.now();
-  contacts_.look(stage, now_);
+  news_ = true;
+  round_trip_ = round_trip(stage);
+  contacts_.look(stage);
 }
 
 std::optional<Violation> Liveness::look(const Stage& stage) {
@@ -74,10 +77,15 @@ std::optional<Violation> Liveness::look(const Stage& stage) {
   if (passed < stage.setup().tick) return {};
   now_ += passed;
   seen_ = stage.now();
-  contacts_.look(stage, now_);
-  if (auto verdict = look_at_reign(stage)) return verdict;
+  const bool news = std::exchange(news_, false);
+  if (news) contacts_.look_at_servers(stage);
+  contacts_.pass(passed);
+  if (news || (reign_ && reign_->undisputed && !reign_->settled)) {
+    if (auto verdict = look_at_reign(stage)) return verdict;
+  }
+  if (news) goes_on_ = goes_on(stage);
   if (auto verdict = look_at_progress(stage)) return verdict;
-  return look_at_memory(stage);
+  return news ? look_at_memory(stage) : std::nullopt;
 }
 
 void Liveness::will_hand_over(const View& asked) {
@@ -93,13 +101,13 @@ void Liveness::will_time_out(ServerId server) {
 // ---- Steady Leadership
 
 ServerSet Liveness::hearers(const Stage& stage, ServerId leader) const {
-  return contacts_.of(leader, heartbeat_interval(stage) + round_trip(stage));
+  return contacts_.of(leader, heartbeat_interval(stage) + round_trip_);
 }
 
 // After a round trip a majority has heard the new leader, and whoever had been promised enough
 // votes before that is in a later term by now. From then on no later term may come up.
 bool Liveness::is_settled(const Stage& stage, const Reign& reign) const {
-  return now_ - reign.since > round_trip(stage) &&
+  return now_ - reign.since > round_trip_ &&
          decide(hearers(stage, reign.leader), stage.view(reign.leader).members);
 }
 
@@ -110,22 +118,25 @@ Liveness::Verdict Liveness::look_at_reign(const Stage& stage) {
       if (reign_->challenger || !has_stood_later(stage, server, reign_->term)) continue;
       reign_->challenger = server;
     }
-    const View leader = stage.view(reign_->leader);
-    const bool goes = !leader.members.electorate().contains(reign_->leader);
+    const StateSummary& leader = stage.summary(reign_->leader);
     if (leader.role == RoleName::leader && leader.term_and_vote.current_term == reign_->term) {
       return {};
     }
+    const bool goes = !stage.view(reign_->leader).members.electorate().contains(reign_->leader);
     if (!goes) return deposed(stage, *reign_);
   }
   const auto leader = stage.leader();
   if (!leader) return reign_.reset(), std::nullopt;
-  const Term term = stage.view(*leader).term_and_vote.current_term;
+  const Term term = stage.summary(*leader).term_and_vote.current_term;
   if (!reign_ || reign_->leader != *leader || reign_->term != term) {
     reign_ = {.leader = *leader, .term = term, .since = now_};
   }
   const auto is_later = [&](ServerId server) { return has_later_term(stage, server, term); };
-  reign_->settled = term != handed_over_ && is_settled(stage, *reign_) &&
-                    std::ranges::none_of(stage.servers(), is_later);
+  const ServerSet in_touch = contacts_.of(*leader);
+  reign_->undisputed = term != handed_over_ && !in_touch.empty() &&
+                       std::ranges::none_of(stage.servers(), is_later) &&
+                       decide(in_touch, stage.view(*leader).members);
+  reign_->settled = reign_->undisputed && is_settled(stage, *reign_);
   reign_->challenger.reset();
   return {};
 }
@@ -153,9 +164,11 @@ ServerSet Liveness::answering(const Stage& stage, ServerId leader) const {
   const VirtualTime soon = Contacts::soon(stage);
   ServerSet answering{leader};
   for (const ServerId other : stage.servers().without(leader)) {
-    const bool works = contacts_.of(other).contains(other);
-    const bool reached = stage.reaches(leader, other, soon) && stage.reaches(other, leader, soon);
-    if (works && reached) answering.add(other);
+    if (!contacts_.between(other, other)) continue;
+    if (contacts_.between(leader, other) ||
+        (stage.reaches(leader, other, soon) && stage.reaches(other, leader, soon))) {
+      answering.add(other);
+    }
   }
   return answering;
 }
@@ -167,6 +180,7 @@ bool Liveness::goes_on(const Stage& stage) {
     const View view = stage.view(server);
     if (!decide(answering(stage, server), view.members)) continue;
     if (view.commit_index != view.log->last_index() && view.commit_index <= committed_) continue;
+    news_ |= view.commit_index > committed_;  // that counts once
     committed_ = std::max(committed_, view.commit_index);
     return true;
   }
@@ -195,7 +209,7 @@ ServerSet Liveness::majority_in_touch(const Stage& stage, VirtualTime time) cons
 
 Liveness::Verdict Liveness::look_at_progress(const Stage& stage) {
   const VirtualTime time = longest_timeout(stage) * patience;
-  if (goes_on(stage)) went_on_ = now_;
+  if (goes_on_) went_on_ = now_;
   if (now_ - went_on_ <= time) return {};
   const ServerSet majority = majority_in_touch(stage, time);
   if (majority.empty()) return {};

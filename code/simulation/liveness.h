@@ -42,8 +42,10 @@ class Liveness {
   /// This server's election timeout is ended by hand. It acts as if it had not heard its leader,
   /// and so it is no part of that leader's majority until it has heard it again.
   void will_time_out(ServerId server);
-  /// Time may have passed. Returns the first demand that is not met. O(servers squared), once a
-  /// tick.
+  /// More has happened than a quiet tick.
+  void server_has_worked() { news_ = true; }
+  /// Time may have passed. Returns the first demand that is not met. Looks once a tick, and
+  /// without news only at what time alone can change.
   std::optional<Violation> look(const Stage& stage);
 
  private:
@@ -54,7 +56,8 @@ class Liveness {
     ServerId leader = {};
     Term term = {};
     VirtualTime since{0};
-    bool settled = false;                     // a majority has heard it, and no later term is about
+    bool undisputed = false;  // in touch with a majority, and no later term is about
+    bool settled = false;     // for so long that they have heard it
     std::optional<ServerId> challenger = {};  // the first with a later term after that
   };
 
@@ -75,8 +78,11 @@ class Liveness {
 
   LivenessDemands demanded_;
   Term handed_over_;
-  VirtualTime now_{0};   // of the time that has passed by itself
-  VirtualTime seen_{0};  // the stage's, at the last look
+  VirtualTime now_{0};         // of the time that has passed by itself
+  VirtualTime seen_{0};        // the stage's, at the last look
+  VirtualTime round_trip_{0};  // at most; it changes by hand only
+  bool news_ = true;           // since the last look
+  bool goes_on_ = false;       // at the last news
   Contacts contacts_;
   std::optional<Reign> reign_;
   VirtualTime went_on_{0};  // when a leader last committed what it had, or had nothing to commit

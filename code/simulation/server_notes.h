@@ -30,22 +30,24 @@ class ServerNotes {
   };
 
   /// Something comes from outside. The server may take more than one step because of it.
-  void input_begins() {
+  /// @param may_be_quiet  no note is kept of its step if nothing comes of it
+  void input_begins(bool may_be_quiet = false) {
+    // A step that saves is judged by what is noted of it alone, unless it is the last one.
+    may_be_quiet_ = may_be_quiet && (steps_.empty() || !steps_.back().saves.needed());
     answers_.clear();
     refused_message_ = false;
     turned_away_ = false;
   }
   void turned_away() { turned_away_ = true; }
-  void step_begins(auto& node) {
-    node.notebook.pages = &steps_.emplace_back().happened;
-    ++untold_;
-  }
-  void step_ended(auto& node, const auto& effects, std::uint64_t save) {
+  void step_begins(auto& node) { node.notebook.pages = &happened_; }
+  void step_ended(auto& node, const Effects& effects, std::uint64_t save) {
     node.notebook.pages = nullptr;
-    Step& step = steps_.back();
-    step.save = save;
-    step.saves = effects.save;
-    step.after = summary_of(node);
+    const StateSummary after = summary_of(node);
+    const bool may_be_quiet = std::exchange(may_be_quiet_, false);
+    if (may_be_quiet && effects.empty() && happened_.empty() && after == summary_) return;
+    summary_ = after;
+    steps_.push_back({save, effects.save, after, std::exchange(happened_, {})});
+    ++untold_;
     answers_.insert(answers_.end(), effects.answers.begin(), effects.answers.end());
     refused_message_ |= effects.message_refused;
   }
@@ -60,6 +62,8 @@ class ServerNotes {
     steps_.pop_front();
     return first;
   }
+  const StateSummary& summary() const { return summary_; }  ///< after the last step
+  bool any_untold() const { return untold_ > 0; }
   /// The next of them that was not asked about yet, or null.
   const Step* next_untold() { return untold_ == 0 ? nullptr : &steps_[steps_.size() - untold_--]; }
   const std::vector<Answered>& answers() const { return answers_; }  ///< since the last input
@@ -68,6 +72,9 @@ class ServerNotes {
   std::vector<ExecutedCommand>& executed() { return executed_; }
 
  private:
+  Occurrences happened_;  // in the step under way
+  bool may_be_quiet_ = false;
+  StateSummary summary_;
   std::deque<Step> steps_;
   std::size_t untold_ = 0;  // of the last steps
   std::vector<Answered> answers_;

@@ -76,8 +76,8 @@ Answer Stage::propose(ServerId server, const std::string& text) {
 
 Answer Stage::reconfigure(ServerId server, ServerSet voters, ServerSet learners) {
   const Roster newcomers = newcomers_to(view(server).members, voters | learners);
-  return ask_by_hand(
-      server, Reconfigure{.voters = voters, .learners = learners, .newcomers = newcomers});
+  return ask_by_hand(server,
+                     Reconfigure{.voters = voters, .learners = learners, .newcomers = newcomers});
 }
 
 Answer Stage::transfer_leadership(ServerId server, ServerId to) {
@@ -211,7 +211,7 @@ void Stage::forge(const Message& message) {
 // ---- by time
 
 VirtualTime Stage::period(const Server& server) const {
-  return setup_.tick * 1000 / std::max<std::uint32_t>(server.clock_rate, 1);
+  return server.clock_rate == 1000 ? setup_.tick : setup_.tick * 1000 / server.clock_rate;
 }
 
 // By hand, time passes without ticks; a clock's next tick is then a full period away.
@@ -223,19 +223,15 @@ void Stage::begin_running() {
   }
 }
 
-std::optional<VirtualTime> Stage::next_event_time() {
-  std::optional<VirtualTime> earliest = network_.next_due();
-  const auto consider = [&](VirtualTime time) {
-    if (!earliest || time < *earliest) earliest = time;
-  };
+// Of a disk, a message or a client.
+VirtualTime Stage::next_event_time() {
+  VirtualTime earliest = network_.next_due().value_or(VirtualTime::max());
   for (const ServerId id : servers_) {
     const Server& server = at(id);
-    if (!server.running || server.paused) continue;
-    if (server.disk_due) consider(*server.disk_due);
-    if (!server.stuck()) consider(server.next_tick);
+    if (!server.running || server.paused || !server.disk_due) continue;
+    earliest = std::min(earliest, *server.disk_due);
   }
-  if (!client_events_.empty()) consider(client_events_.front().due);
-  return earliest;
+  return client_events_.empty() ? earliest : std::min(earliest, client_events_.front().due);
 }
 
 // Of what is due at the same moment, disks come first, then messages, then clients, then clocks.
@@ -248,20 +244,49 @@ void Stage::run_next_event() {
   if (const auto due = network_.next_due(); due && *due <= now_) {
     return arrive(network_.take_next());
   }
-  if (!client_events_.empty() && client_events_.front().due <= now_) {
-    std::pop_heap(client_events_.begin(), client_events_.end());
-    const ClientEvent event = std::move(client_events_.back());
-    client_events_.pop_back();
-    return handle(event);
-  }
+  std::pop_heap(client_events_.begin(), client_events_.end());
+  const ClientEvent event = std::move(client_events_.back());
+  client_events_.pop_back();
+  handle(event);
+}
+
+ServerSet Stage::ticking() const {
+  ServerSet clocks;
   for (const ServerId id : servers_) {
-    Server& server = at(id);
-    if (!server.running || server.paused || server.stuck() || server.next_tick > now_) continue;
-    server.next_tick = now_ + period(server);
-    // A server that waits for its disk does not look at its clock: it misses the tick.
-    if (!server.busy()) step(id, Tick{});
-    return;
+    if (at(id).running && !at(id).paused && !at(id).stuck()) clocks.add(id);
   }
+  return clocks;
+}
+
+// Whether anything came of it.
+bool Stage::tick(ServerId id) {
+  Server& server = at(id);
+  server.next_tick = now_ + period(server);
+  // A server that waits for its disk does not look at its clock: it misses the tick.
+  if (server.busy()) return false;
+  ++counts_.steps;
+  if (!server.driver->tick()) return false;
+  step_ended(id);
+  return true;
+}
+
+// True as soon as something comes of a tick; false if all before this moment were quiet.
+bool Stage::tick_before(VirtualTime horizon) {
+  const ServerSet clocks = ticking();
+  while (now_ < horizon) {
+    VirtualTime next = horizon;
+    for (const ServerId id : clocks) {
+      if (at(id).next_tick <= now_) {
+        const bool eventful = tick(id);
+        judge_liveness();
+        if (eventful || violation_) return true;
+      }
+      next = std::min(next, at(id).next_tick);
+    }
+    if (next == horizon) break;
+    now_ = next;
+  }
+  return false;
 }
 
 void Stage::run_for(VirtualTime time) {
@@ -272,12 +297,13 @@ bool Stage::run_until(const std::function<bool(const Stage&)>& done, VirtualTime
   begin_running();
   const VirtualTime end = now_ + limit;
   while (!violation_ && !done(*this)) {
-    const auto next = next_event_time();
-    if (!next || *next > end) {
+    const VirtualTime next = next_event_time();
+    if (tick_before(std::min(next, end + VirtualTime{1}))) continue;
+    if (next > end) {
       now_ = end;
       return done(*this);
     }
-    now_ = std::max(now_, *next);
+    now_ = std::max(now_, next);
     run_next_event();
     judge_liveness();
   }
@@ -308,6 +334,7 @@ void Stage::step_ended(ServerId id) {
 // A server whose disk has failed does what was durable before that, and stops.
 void Stage::work(ServerId id) {
   Server& server = at(id);
+  if (liveness_) liveness_->server_has_worked();
   do {
     server.driver->work(now_, random_);
     server.look_at_disk();
@@ -425,10 +452,10 @@ std::optional<ServerId> Stage::leader() const {
   Term term;
   for (const ServerId id : servers_) {
     if (!at(id).running) continue;
-    const View view = at(id).driver->view();
-    if (view.role != RoleName::leader || view.term_and_vote.current_term < term) continue;
+    const StateSummary& state = summary(id);
+    if (state.role != RoleName::leader || state.term_and_vote.current_term < term) continue;
     latest = id;
-    term = view.term_and_vote.current_term;
+    term = state.term_and_vote.current_term;
   }
   return latest;
 }

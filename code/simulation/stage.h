@@ -138,7 +138,7 @@ class Stage {
   /// Lets this much virtual time pass, or less if an invariant breaks.
   void run_for(VirtualTime time);
   /// Lets time pass until `done` says so after some event, an invariant breaks, or `limit` has
-  /// passed. Returns what `done` says at the end.
+  /// passed. Returns what `done` says at the end. A quiet tick (Driver::tick()) is no event.
   bool run_until(const std::function<bool(const Stage&)>& done, VirtualTime limit);
 
   // ---- faults
@@ -211,6 +211,8 @@ class Stage {
   }
   /// The server's state, or, if it is stopped, its state when it stopped.
   View view(ServerId server) const { return at(server).driver->view(); }
+  /// The part of the view that is quick to get; until the server's next step.
+  const StateSummary& summary(ServerId server) const { return at(server).driver->summary(); }
   const KeyValueStore& store(ServerId server) const { return at(server).driver->store(); }
   /// Up to where the store has executed the log. The node counts that as soon as it asks for it;
   /// the store has it when the disk is done.
@@ -318,7 +320,10 @@ class Stage {
   void record(std::optional<ServerId> server, trace::What what);
   VirtualTime period(const Server& server) const;
 
-  std::optional<VirtualTime> next_event_time();
+  VirtualTime next_event_time();
+  ServerSet ticking() const;
+  bool tick(ServerId id);
+  bool tick_before(VirtualTime horizon);
   void run_next_event();
   void begin_running();
 

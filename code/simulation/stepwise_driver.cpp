@@ -32,7 +32,9 @@ class StepwiseDriver final : public Driver {
     failure_.reset();
     happened_.clear();
     untold_ = true;
-    if (host_->restore(disk_.durable(), effects_, happened_)) return {};
+    const bool sound = host_->restore(disk_.durable(), effects_, happened_);
+    summary_ = host_->summary();
+    if (sound) return {};
     return std::unexpected("no server can have written what its disk holds");
   }
 
@@ -51,6 +53,14 @@ class StepwiseDriver final : public Driver {
     refusal_.reset();
     host_->step(input, effects_, happened_);
     step_ended();
+  }
+
+  bool tick() override {
+    const StateSummary before = summary_;
+    step(Tick{});
+    if (!effects_.empty() || !happened_.empty() || summary_ != before) return true;
+    untold_ = unjudged_ = undone_ = false;
+    return false;
   }
 
   void request(Ticket ticket, const Command& command) override {
@@ -136,7 +146,7 @@ class StepwiseDriver final : public Driver {
 
   std::optional<DurableStep> next_durable() override {
     if (saving_ || !std::exchange(unjudged_, false)) return std::nullopt;
-    return DurableStep{host_->summary(), happened_, effects_.save, &host_->log()};
+    return DurableStep{summary_, happened_, effects_.save, &host_->log()};
   }
 
   // Save came first; then send, then apply.
@@ -167,6 +177,7 @@ class StepwiseDriver final : public Driver {
   const DiskModel& disk_model() const override { return disk_.model; }
   std::expected<Saved, std::string> on_disk() const override { return disk_.durable(); }
   View view() const override { return host_->view(); }
+  const StateSummary& summary() const override { return summary_; }
   const KeyValueStore& store() const override { return machine_.machine(); }
   LogIndex applied() const override { return applied_; }
   std::unique_ptr<Host> host() const override { return host_->clone(); }
@@ -174,6 +185,7 @@ class StepwiseDriver final : public Driver {
 
  private:
   void step_ended() {
+    summary_ = host_->summary();
     untold_ = true;
     unjudged_ = true;
     undone_ = true;
@@ -241,6 +253,7 @@ class StepwiseDriver final : public Driver {
   std::uint64_t entries_per_snapshot_ = 0;
   Command first_members_;
   Effects effects_;
+  StateSummary summary_;  // after the last step
   Occurrences happened_;  // in the last step
   bool untold_ = false;   // nobody has asked what happened in it
   WaitingClients waiting_;

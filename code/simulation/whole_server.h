@@ -87,6 +87,16 @@ class WholeServer final : public Driver {
     server_->proceed(out_);
   }
 
+  bool tick() override {
+    static const Input tick = Tick{};
+    // After a start it may be a tick that sets the log going.
+    server_->onlooker().input_begins(server_->log().ready() && !LooksAtClock<Machine>);
+    server_->handle(tick);
+    if (!notes().any_untold()) return false;
+    server_->proceed(out_);
+    return true;
+  }
+
   void request(Ticket ticket, const Command& command) override {
     server_->onlooker().input_begins();
     server_->request(ticket, command);
@@ -208,6 +218,7 @@ class WholeServer final : public Driver {
     return std::move(found->saved);
   }
   View view() const override { return view_of(server_->node()); }
+  const StateSummary& summary() const override { return notes().summary(); }
   const KeyValueStore& store() const override { return server_->machine().machine(); }
   LogIndex applied() const override { return server_->executed(); }
   std::unique_ptr<Host> host() const override { return server_->node().host().clone(); }
@@ -295,6 +306,7 @@ class WholeServer final : public Driver {
 
   // Whether the server has heard of any that it has ended, as a habit wants it.
   bool ask() {
+    if (out_.disk.empty()) return false;
     storage::DiskOperations operations = std::exchange(out_.disk, {});
     if (!habit_) {
       disk_.ask(operations);

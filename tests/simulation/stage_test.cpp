@@ -54,6 +54,28 @@ TEST(StageByHand, OneMessageCanBeChosenByItsId) {
   EXPECT_EQ(stage.in_flight({.to = S2}).size(), 1u);
 }
 
+TEST(StageByTime, AQuietTickMovesTheTimersAndIsNoEvent) {
+  for (const char* node : {"raft", "availability"}) {
+    Stage stage(setup(node));
+    stage.run_for(10ms);
+    int looks = 0;
+    stage.run_until([&](const Stage&) { return ++looks, false; }, 90ms);
+    EXPECT_EQ(looks, 2) << node << ": at the beginning and at the end";
+    EXPECT_EQ(stage.view(S1).election_elapsed, 100u) << node;
+  }
+}
+
+TEST(StageByTime, ATickThatOnlySendsAHeartbeatIsNotQuiet) {
+  for (const char* node : {"raft", "availability"}) {
+    Stage stage(setup(node));
+    stage.time_out(S1);
+    stage.deliver_all();
+    const VirtualTime due = stage.now() + 1ms * stage.setup().timing.heartbeat_interval;
+    stage.run_until([](const Stage& now) { return !now.in_flight().empty(); }, 1s);
+    EXPECT_EQ(stage.now(), due) << node;
+  }
+}
+
 TEST(StageByTime, ALeaderIsElectedAndClientsAreServed) {
   Stage stage(setup());
   ASSERT_TRUE(stage.run_until(has_leader, 2s));
