@@ -41,6 +41,7 @@
 #include "node/setup.h"
 #include "server/door.h"
 #include "server/node_state.h"
+#include "server/onlooker.h"
 #include "server/outputs.h"
 #include "server/read_requests.h"
 #include "server/requests.h"
@@ -63,19 +64,6 @@ concept AnswersReads = NodeType::template hears<Read>;
 /// A node whose entries may leave before they are saved.
 template <class NodeType>
 concept WritesInParallel = NodeType::template hears<Written>;
-
-/// Hears of a server at work what its outputs do not say, for a trace. This one does not listen.
-struct NoOnlooker {
-  /// A message was for another member, or from one whose seat has a later holder.
-  void turned_away() {}
-  /// The node is about to take a step, or to be restored.
-  void step_begins(auto&) {}
-  /// It has, and asks for these effects. They are kept secret until the save of this number, and
-  /// those before it, are durable.
-  void step_ended(const auto&, const auto&, std::uint64_t) {}
-  /// The entry at this place was executed. Of an entry that is no command there is no result.
-  void executed(LogIndex, const Entry&, const std::optional<std::string>&) {}
-};
 
 /// What a server keeps of snapshots: nothing, if its node does not make any.
 template <class NodeType, class Machine>

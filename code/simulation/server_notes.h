@@ -19,7 +19,7 @@
 
 namespace raft {
 
-/// A server's onlooker (server/server.h) on the stage.
+/// A server's onlooker (server/onlooker.h) on the stage.
 class ServerNotes {
  public:
   struct Step {
