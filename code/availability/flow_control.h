@@ -40,9 +40,10 @@ struct FlowControl {
   // [window]
   // While entries are under way, their answer brings the moment to say how far they are committed.
   bool allows(const Sending<AppendEntries>& sending, const auto& node) const {
-    const Progress& follower = node.followers->of(sending.to);
     const Window* window = find(sending.to);
-    if (only_heartbeat || follower.probing() || !window || window->size() == 0) return true;
+    if (!window || window->size() == 0 || only_heartbeat) return true;
+    const Progress& follower = node.followers->of(sending.to);
+    if (follower.probing()) return true;
     const bool any_new = follower.next_index() <= node.log.last_index();
     return any_new && window->size() < limits.messages_under_way;
   }
@@ -59,7 +60,7 @@ struct FlowControl {
   }
 
   void on(const Current<AppendEntriesReply>& reply, auto& node) {
-    if (!node.leads() || !node.followers->find(reply.from)) return;
+    if (!node.leads() || !node.followers->follows(reply.from)) return;
     Progress& follower = node.followers->of(reply.from);
     Window& window = window_of(reply.from);
     if (lacks_what_it_confirmed(reply.message, follower)) {

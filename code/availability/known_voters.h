@@ -4,6 +4,8 @@
 /// They are the voters of the configuration before. Where they are strangers, the entry was damaged
 /// on its way; and whoever believed it would wait for their votes for ever.
 
+#include <algorithm>
+#include <span>
 #include <tuple>
 
 #include "core/log.h"
@@ -27,9 +29,12 @@ struct KnownVoters {
   // refuse what is right.
   bool allows(const Plausible<AppendEntries>& question, const auto& node) const {
     const AppendEntries& message = question.received.message;
+    const std::span<const Entry> entries = message.entries.span();
+    if (std::ranges::find(entries, EntryKind::configuration, &Entry::kind) == entries.end())
+      return true;
     if (!node.log.holds(message.prev_log)) return true;
     ServerSet voters = voters_at(message.prev_log.index, node);
-    for (const Entry& entry : message.entries) {
+    for (const Entry& entry : entries) {
       if (entry.kind != EntryKind::configuration) continue;
       const Configuration next = *decode_configuration(entry.command);
       if (next.joint() && !voters.empty() && (voters & next.outgoing).empty()) return false;

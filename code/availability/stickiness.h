@@ -33,7 +33,7 @@ struct Stickiness {
 
   template <class M>
   void on(const Current<M>& message, auto& node) {
-    if (message.from == node.known_leader()) silence = 0;
+    if (silence > 0 && message.from == node.known_leader()) silence = 0;
   }
 
   // It may have heard its leader a moment before it crashed.

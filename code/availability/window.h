@@ -30,7 +30,7 @@ class Window {
 
   /// The follower holds the leader's log up to `match`.
   void confirmed(LogIndex match) {
-    const auto rest = std::upper_bound(under_way_.begin(), under_way_.end(), match);
+    const auto rest = std::ranges::find_if(under_way_, [&](LogIndex last) { return last > match; });
     if (rest == under_way_.begin()) return;
     under_way_.erase(under_way_.begin(), rest);
     silent_ = 0;

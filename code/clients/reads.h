@@ -95,7 +95,7 @@ struct Reads {
   // [take]-end
 
   // [serve]
-  void serve(auto& node) {
+  [[gnu::noinline]] void serve(auto& node) {
     std::erase_if(waiting, [&](const WaitingRead& read) {
       const bool now = node.agreed(AnswerRead{read});
       if (now) answer(read, node.commit_index, node);
@@ -112,7 +112,7 @@ struct Reads {
   }
 
   void on(const Committed&, auto& node) {
-    if (node.leads()) serve(node);
+    if (node.leads() && !waiting.empty()) serve(node);
   }
   void on(const LeaderVerified&, auto& node) { serve(node); }
   // [serve]-end

@@ -124,7 +124,7 @@ struct Compaction {
   // [give]
   /// Whether the leader has given up what would come next for this follower.
   static bool needs_snapshot(const Progress& follower, const auto& node) {
-    return follower.next_index().previous() < node.log.start();
+    return follower.next_index() <= node.log.start();
   }
 
   bool allows(const Sending<AppendEntries>& sending, const auto& node) const {
@@ -142,7 +142,7 @@ struct Compaction {
   }
 
   // Begins a transfer where one is needed, and ends one that is not.
-  void see_to(ServerId server, auto& node) {
+  [[gnu::noinline]] void see_to(ServerId server, auto& node) {
     Progress& follower = node.followers->of(server);
     const auto transfer = find(server);
     if (needs_snapshot(follower, node)) {
@@ -153,7 +153,7 @@ struct Compaction {
     }
   }
 
-  void send_pieces(Transfer& transfer, auto& node) {
+  [[gnu::noinline]] void send_pieces(Transfer& transfer, auto& node) {
     while (const auto offset = transfer.next_piece(bytes_per_piece)) {
       node.send(transfer.to(), InstallSnapshot{.snapshot = snapshot, .offset = *offset});
     }
@@ -161,7 +161,7 @@ struct Compaction {
 
   // The heartbeats go on. What they ask is whether the follower has the snapshot now.
   void on(const Departing<AppendEntries>& departing, auto& node) {
-    if (find(departing.to) == transfers.end()) return;
+    if (transfers.empty() || find(departing.to) == transfers.end()) return;
     if (node.followers->of(departing.to).probing()) departing.message.entries = {};
   }
 
@@ -244,6 +244,7 @@ struct Compaction {
 
   // [save]
   void on(const Saving& saving, const auto& node) {
+    if (!unsaved && !log_is_another) return;
     saving.save.snapshot = std::exchange(unsaved, false);
     if (std::exchange(log_is_another, false)) saving.save.log_from = node.log.first_index();
   }

@@ -188,7 +188,7 @@ struct Election {
   // [heartbeat]-end
 
   // [follow]
-  void follow(std::optional<ServerId> leader, auto& node) {
+  [[gnu::noinline]] void follow(std::optional<ServerId> leader, auto& node) {
     const bool led = leads();
     role = Follower{leader};
     if (led) election_timer.restart();

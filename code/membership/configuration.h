@@ -52,7 +52,7 @@ inline Command encode(const Configuration& configuration) {
 }
 
 /// The inverse of encode; nothing if `command` is not a configuration with at least one voter.
-inline std::optional<Configuration> decode_configuration(const Command& command) {
+[[gnu::noinline]] inline std::optional<Configuration> decode_configuration(const Command& command) {
   const std::string_view bytes = command.bytes();
   if (bytes.size() != 16 && bytes.size() < 24) return std::nullopt;
   const auto word = [&](std::size_t first) {

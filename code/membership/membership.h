@@ -119,7 +119,7 @@ struct Membership {
   }
   // [shorter-log]-end
 
-  void adopt(auto& node) {
+  [[gnu::noinline]] void adopt(auto& node) {
     node.voters = members().voters;
     ServerSet others = members().everyone();
     // A removed server is still spoken to, until the next change: it must hear that it is out,
@@ -165,7 +165,7 @@ struct Membership {
     append_when_ready(node);
   }
 
-  void append_when_ready(auto& node) {
+  [[gnu::noinline]] void append_when_ready(auto& node) {
     const auto ready = [&](const CatchUp& c) { return c.ready(node.election_timer.shortest()); };
     if (!std::all_of(change->newcomers.begin(), change->newcomers.end(), ready)) return;
     Configuration next = first_step(members().voters, change->voters);
@@ -175,7 +175,7 @@ struct Membership {
     append_configuration(next, node);
   }
 
-  void append_configuration(const Configuration& next, auto& node) {
+  [[gnu::noinline]] void append_configuration(const Configuration& next, auto& node) {
     const Command command = encode(next);
     node.append({&command, 1}, EntryKind::configuration, node);
   }
@@ -258,7 +258,7 @@ struct Membership {
   }
 
   static bool all_readable(std::span<const Entry> entries) {
-    return std::all_of(entries.begin(), entries.end(), [](const Entry& entry) {
+    return std::ranges::all_of(entries, [](const Entry& entry) {
       return entry.kind != EntryKind::configuration ||
              decode_configuration(entry.command).has_value();
     });

@@ -22,13 +22,21 @@ class Entries {
  public:
   Entries() = default;
   explicit Entries(std::vector<Entry> entries)
-      : batch_(std::make_shared<const std::vector<Entry>>(std::move(entries))) {}
-
-  std::size_t size() const { return batch_ ? batch_->size() : 0; }
-  bool empty() const { return size() == 0; }
-  std::span<const Entry> span() const {
-    return batch_ ? std::span(*batch_) : std::span<const Entry>();
+      : Entries(std::make_shared<std::vector<Entry>>(std::move(entries))) {}
+  Entries(const Entries&) = default;
+  Entries& operator=(const Entries&) = default;
+  /// What was moved from is empty.
+  Entries(Entries&& other) noexcept
+      : first_(std::move(other.first_)), size_(std::exchange(other.size_, 0)) {}
+  Entries& operator=(Entries&& other) noexcept {
+    first_ = std::move(other.first_);
+    size_ = std::exchange(other.size_, 0);
+    return *this;
   }
+
+  std::size_t size() const { return size_; }
+  bool empty() const { return size() == 0; }
+  std::span<const Entry> span() const { return {first_.get(), size_}; }
   auto begin() const { return span().begin(); }
   auto end() const { return span().end(); }
 
@@ -39,15 +47,17 @@ class Entries {
 
  private:
   friend class EntriesPool;
-  explicit Entries(std::shared_ptr<const std::vector<Entry>> batch) : batch_(std::move(batch)) {}
+  explicit Entries(const std::shared_ptr<std::vector<Entry>>& batch)
+      : first_(batch, batch->data()), size_(batch->size()) {}
 
-  std::shared_ptr<const std::vector<Entry>> batch_;
+  std::shared_ptr<const Entry> first_;  // keeps the whole batch alive
+  std::size_t size_ = 0;
 };
 
 /// Makes batches out of a log, and takes back those that no message holds any more. It keeps at
-/// most 64 batches, with the commands in them, until they are used again. A copy begins without
-/// any: two pools with the same batches could never take one back. Not for use from two threads at
-/// once, and neither are the messages that share its batches.
+/// most 64 batches and the latest, with the commands in them, until they are used again. A copy
+/// begins without any: two pools with the same batches could never take one back. Not for use from
+/// two threads at once, and neither are the messages that share its batches.
 class EntriesPool {
  public:
   EntriesPool() = default;
@@ -61,28 +71,33 @@ class EntriesPool {
   /// entries within one step, it hands out the same batch.
   Entries take(const Log& log, LogIndex first, std::uint64_t most);
   /// Forgets which batch was handed out last: the log may change now.
-  void step_ended() { last_.reset(); }
+  void step_ended() { last_first_ = {}; }
 
  private:
   using Batch = std::shared_ptr<std::vector<Entry>>;
   static constexpr std::size_t most_kept = 64;
+  void fill(LogIndex first, std::span<const Entry> wanted);
   Batch unused();
 
   std::vector<Batch> batches_;
   std::size_t next_ = 0;
   Batch last_;
-  LogIndex last_first_;
+  LogIndex last_first_;  // 0, where no entry is, if nothing was handed out in this step
 };
 
 // [pool]
 inline Entries EntriesPool::take(const Log& log, LogIndex first, std::uint64_t most) {
   const std::span<const Entry> wanted = log.from(first, most);
   if (wanted.empty()) return {};
-  if (last_ && last_first_ == first && last_->size() == wanted.size()) return Entries(last_);
+  if (last_first_ != first || last_->size() != wanted.size()) fill(first, wanted);
+  return Entries(last_);
+}
+
+inline void EntriesPool::fill(LogIndex first, std::span<const Entry> wanted) {
+  last_.reset();  // or it would never be unused
   last_ = unused();
   last_->assign(wanted.begin(), wanted.end());
   last_first_ = first;
-  return Entries(last_);
 }
 
 inline EntriesPool::Batch EntriesPool::unused() {

@@ -25,7 +25,8 @@ constexpr bool in_range(Term term) { return term.value < highest_number; }
 constexpr bool in_range(LogIndex index) { return index.value < highest_number; }
 /// Index 0 and term 0 belong together: before the first entry there was no term.
 constexpr bool in_range(LogPosition p) {
-  return in_range(p.term) && in_range(p.index) && (p.index.value == 0) == (p.term.value == 0);
+  if (p.index.value == 0) return p.term.value == 0;
+  return p.term.value != 0 && in_range(p.term) && in_range(p.index);
 }
 // [ranges]-end
 
@@ -43,8 +44,9 @@ inline bool well_formed(const RequestVoteReply&, Term) { return true; }
 // Terms begin at 1 and never decrease along a log, and nobody holds an entry of a later term than
 // its own.
 inline bool in_order(Term before, std::span<const Entry> entries, Term last) {
+  if (!entries.empty() && entries.front().term.value == 0) return false;
   for (const Entry& entry : entries) {
-    if (entry.term < before || entry.term.value == 0) return false;
+    if (entry.term < before) return false;
     before = entry.term;
   }
   return before <= last;

@@ -23,6 +23,8 @@
 #include "node/effects.h"
 #include "node/events.h"
 #include "node/gate.h"
+#include "node/in_one_piece.h"
+#include "node/input.h"
 #include "node/part.h"
 #include "node/part_checks.h"
 #include "node/setup.h"
@@ -55,9 +57,15 @@ class Node : public Parts... {
 
   /// The only way in. Handles one message, or one event that some part hears, to the end and writes
   /// what it asks of the world into `effects`, whose previous content is cleared.
-  void step(const Message& message, Effects& effects);
+  RAFT_IN_ONE_PIECE void step(const Message& message, Effects& effects);
   template <class Event>
-  void step(const Event& event, Effects& effects);
+  void step(const Event& event, Effects& effects) {
+    happen(event, effects);
+  }
+  template <std::same_as<Propose> Event>
+  RAFT_IN_ONE_PIECE void step(const Event& event, Effects& effects) {
+    happen(event, effects);
+  }
 
   /// Begins again with what the disk kept. To be called on a new node, before its first step. False
   /// if this server cannot have saved that: then the disk is damaged, and the node must not run.
@@ -81,7 +89,11 @@ class Node : public Parts... {
   /// Sends `message` at the end of this step, after every part could write its share into it.
   /// False, and nothing is sent, if a part holds it back.
   template <class M>
-  bool send(ServerId to, M message);
+  bool send(ServerId to, M message) {
+    return depart(to, message);
+  }
+  /// The same. It is much work and is asked for in many places, so there is one copy of it.
+  RAFT_IN_ONE_PIECE bool send(ServerId to, AppendEntries message) { return depart(to, message); }
 
   /// The effects of the step under way. Only for parts, and only during a step.
   Effects& effects() { return *outbox_.effects; }
@@ -102,7 +114,15 @@ class Node : public Parts... {
   template <class... Objectors, class Question>
   bool all_allow(part_checks::Some<Objectors...>, const Question& question) const;
 
+  template <class M>
+  bool depart(ServerId to, M& message);
+
+  template <class Event>
+  void happen(const Event& event, Effects& effects);
   void begin(Effects& effects);
+  template <class M>
+  void receive(const Message& message, const M& body, Effects& effects);
+  [[gnu::noinline]] void receive_any(const Message& message, Effects& effects);
   void end();
 
   Outbox outbox_;
@@ -130,12 +150,13 @@ inline bool Node<Parts...>::all_allow(part_checks::Some<Objectors...>,
 // [send]
 template <class... Parts>
 template <class M>
-bool Node<Parts...>::send(ServerId to, M message) {
+bool Node<Parts...>::depart(ServerId to, M& message) {
   static_assert(speaks<M>, "no part of this node speaks this message");
   if (!agreed(Sending<M>{to, message})) return false;
   tell(Departing<M>{to, message});
+  // Given every field, g++ does not fill the whole envelope with zeros first.
   effects().messages.emplace_back(this->me, to, this->term_and_vote.current_term,
-                                  std::move(message));
+                                  std::move(message), MemberId{}, MemberId{});
   return true;
 }
 // [send]-end
@@ -143,7 +164,7 @@ bool Node<Parts...>::send(ServerId to, M message) {
 // [step]
 template <class... Parts>
 template <class Event>
-void Node<Parts...>::step(const Event& event, Effects& effects) {
+void Node<Parts...>::happen(const Event& event, Effects& effects) {
   static_assert(hears<Event>, "no part of this node hears this event");
   begin(effects);
   tell(event);
@@ -168,20 +189,38 @@ void Node<Parts...>::end() {
 template <class... Parts>
 void Node<Parts...>::step(const Message& message, Effects& effects) {
   begin(effects);
-  const auto receive = [&]<class M>(const M& body) {
-    if constexpr (!speaks<M>) {
-      effects.message_refused = true;
-    } else {
-      const Received<M> received{message.from, message.term, body};
-      effects.message_refused = !well_formed(body, message.term) || !agreed(Plausible<M>{received});
-      if (effects.message_refused) return;
-      effects.message_ignored = !agreed(Heed<M>{received});
-      if (!effects.message_ignored) tell(received);
-    }
-  };
-  effects.message_refused = !well_addressed(message, this->me);
-  if (!effects.message_refused) std::visit(receive, message.body);
+  if (!well_addressed(message, this->me)) {
+    effects.message_refused = true;
+  } else if (const auto* request = std::get_if<AppendEntries>(&message.body)) {
+    receive(message, *request, effects);
+  } else if (const auto* reply = std::get_if<AppendEntriesReply>(&message.body)) {
+    receive(message, *reply, effects);
+  } else {
+    receive_any(message, effects);
+  }
   end();
+}
+
+template <class... Parts>
+void Node<Parts...>::receive_any(const Message& message, Effects& effects) {
+  std::visit([&](const auto& body) { receive(message, body, effects); }, message.body);
+}
+
+template <class... Parts>
+template <class M>
+void Node<Parts...>::receive(const Message& message, const M& body, Effects& effects) {
+  if constexpr (!speaks<M>) {
+    effects.message_refused = true;
+  } else {
+    const Received<M> received{message.from, message.term, body};
+    if (!well_formed(body, message.term) || !agreed(Plausible<M>{received})) {
+      effects.message_refused = true;
+    } else if (!agreed(Heed<M>{received})) {
+      effects.message_ignored = true;
+    } else {
+      tell(received);
+    }
+  }
 }
 // [step-message]-end
 

@@ -5,6 +5,9 @@
 /// on leaders; dissertation section 3.5.
 
 #include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <tuple>
 #include <utility>
@@ -86,27 +89,27 @@ class Followers {
   void track(ServerSet peers, LogIndex last) {
     std::erase_if(all_, [&](const Progress& p) { return !peers.contains(p.server()); });
     for (const ServerId peer : peers) {
-      if (!find(peer)) all_.emplace_back(peer, last);
+      if (!follows(peer)) all_.emplace_back(peer, last);
     }
     std::sort(all_.begin(), all_.end(),
               [](const Progress& a, const Progress& b) { return a.server() < b.server(); });
+    places_ = {};
+    std::uint8_t place = 0;
+    for (const Progress& p : all_) places_[p.server().value] = ++place;
   }
 
-  const Progress* find(ServerId server) const {
-    for (const Progress& p : all_) {
-      if (p.server() == server) return &p;
-    }
-    return nullptr;
+  bool follows(ServerId server) const {
+    return server.value < places_.size() && places_[server.value] != 0;
   }
+  const Progress* find(ServerId server) const { return follows(server) ? &of(server) : nullptr; }
   Progress* find(ServerId server) {
     return const_cast<Progress*>(std::as_const(*this).find(server));
   }
 
   /// The view of `server`, which is one of those that are followed.
   const Progress& of(ServerId server) const {
-    const Progress* const found = find(server);
-    ensure(found != nullptr, "a follower that the leader keeps track of");
-    return *found;
+    ensure(follows(server), "a follower that the leader keeps track of");
+    return all_[places_[server.value] - std::size_t{1}];
   }
   Progress& of(ServerId server) { return const_cast<Progress&>(std::as_const(*this).of(server)); }
 
@@ -127,6 +130,8 @@ class Followers {
 
  private:
   std::vector<Progress> all_;
+  // Where each server stands in all_, counted from 1: part after part asks, for every message.
+  std::array<std::uint8_t, ServerId::highest + 1> places_ = {};
 };
 
 }  // namespace raft

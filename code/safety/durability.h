@@ -43,7 +43,7 @@ struct Durability {
     if (node.term_and_vote != saved_term_and_vote) {
       save.term_and_vote = saved_term_and_vote = node.term_and_vote;
     }
-    save.log_from = std::exchange(unsaved_from, std::nullopt);
+    if (unsaved_from) save.log_from = std::exchange(unsaved_from, std::nullopt);
   }
 
   void on(const Restored& restored, auto& node) {

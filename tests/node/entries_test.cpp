@@ -27,6 +27,15 @@ TEST(Entries, of_nothing_are_empty) {
   EXPECT_EQ(Entries().begin(), Entries().end());
 }
 
+TEST(Entries, that_were_moved_from_are_empty) {
+  Entries first(std::vector<Entry>(2));
+  Entries second = std::move(first);
+  EXPECT_TRUE(first.empty());
+  first = std::move(second);
+  EXPECT_TRUE(second.empty());
+  EXPECT_EQ(first, Entries(std::vector<Entry>(2)));
+}
+
 TEST(EntriesPool, takes_from_an_index_on_at_most_so_many) {
   const Log log = log_of_terms({1, 1, 2, 2});
   EntriesPool pool;
@@ -95,8 +104,7 @@ TEST(EntriesPool, that_is_assigned_to_forgets_the_log_that_it_served) {
   EntriesPool pool;
   pool.take(log_of_terms({1, 1}), {1}, 9);
   pool = EntriesPool();
-  EXPECT_EQ(pool.take(log_of_terms({2, 2}), {1}, 9),
-            Entries({entry(2, "e1"), entry(2, "e2")}));
+  EXPECT_EQ(pool.take(log_of_terms({2, 2}), {1}, 9), Entries({entry(2, "e1"), entry(2, "e2")}));
 }
 
 TEST(EntriesPool, never_changes_a_batch_that_somebody_holds) {
