@@ -63,7 +63,7 @@ std::vector<Bug> bugs_of_availability() {
            .does = "A leader that sends entries while its disk writes them counts itself at once.",
            .origin = "deventlab/d-engine#329",
            .breaks = {"Leader Completeness"},
-           .seeds = 194}),
+           .seeds = 1}),
       available<WrittenByIndex>(
           {.name = "written-by-index",
            .parts = {"WrittenByIndex"},
@@ -72,7 +72,7 @@ std::vector<Bug> bugs_of_availability() {
                "place of those count as written, too.",
            .origin = "etcd-io/raft's test async_storage_writes_append_aba_race",
            .breaks = {"liveness", "Leader Completeness"},
-           .seeds = 0}),
+           .seeds = 7}),
       available<NothingIsLost>(
           {.name = "nothing-is-lost",
            .parts = {"NothingIsLost"},
@@ -88,22 +88,22 @@ std::vector<Bug> bugs_of_availability() {
                "A server that starts again elects another leader at once, although the one that "
                "it heard before holds a lease.",
            .origin = "tikv/tikv#15035",
-           .breaks = {"liveness"},
-           .seeds = 0}),
+           .breaks = {"liveness", "linearizability"},
+           .seeds = 4}),
       available<AnyoneIsQuorum>(
           {.name = "anyone-is-quorum",
            .parts = {"AnyoneIsQuorum"},
            .does = "A leader stays in office while enough servers answer, voters or not.",
            .origin = "hashicorp/raft#308",
            .breaks = {"liveness"},
-           .seeds = 0}),
+           .seeds = 2}),
       available<DiskIsQuorum>(
           {.name = "disk-is-quorum",
            .parts = {"DiskIsQuorum"},
            .does = "A leader whose disk stands still stays in office, as its heartbeats go on.",
            .origin = "hashicorp/raft#503, cloudamqp/lavinmq#2151",
            .breaks = {"liveness"},
-           .seeds = 0}),
+           .seeds = 12}),
       available<HastyQuorum>(
           {.name = "hasty-quorum",
            .parts = {"HastyQuorum"},
@@ -119,7 +119,7 @@ std::vector<Bug> bugs_of_availability() {
                    "entries, and cannot win.",
            .origin = "databendlabs/openraft#1805, databendlabs/openraft#2088",
            .breaks = {"liveness"},
-           .seeds = 0}),
+           .seeds = 2}),
       available<HandsOverForEver>(
           {.name = "hands-over-for-ever",
            .parts = {"HandsOverForEver"},
@@ -134,7 +134,7 @@ std::vector<Bug> bugs_of_availability() {
            .does = "A leader that has told another to stand goes on reading by lease.",
            .origin = "tikv/raft-rs#234, tikv/tikv#1593",
            .breaks = {"linearizability"},
-           .seeds = 0}),
+           .seeds = 4}),
       available<SuccessorAsksFirst>(
           {.name = "successor-asks-first",
            .parts = {"SuccessorAsksFirst"},
@@ -143,7 +143,7 @@ std::vector<Bug> bugs_of_availability() {
                "who hear the leader would not.",
            .origin = "canonical/raft#203",
            .breaks = {"liveness"},
-           .seeds = 0}),
+           .seeds = 8}),
       available<LearnersAreNeeded>(
           {.name = "learners-are-needed",
            .parts = {"LearnersAreNeeded"},
@@ -158,7 +158,7 @@ std::vector<Bug> bugs_of_availability() {
                    "sent.",
            .origin = "logcabin/logcabin#160",
            .breaks = {"Log Matching"},
-           .seeds = 2}),
+           .seeds = 1}),
   };
 }
 

@@ -40,11 +40,6 @@ std::uint64_t limit(const Scene& s) {
   return longest_timeout(s) * (undisturbed ? 20 : 300);
 }
 
-void demand(Scene& s, const std::string& condition) {
-  s.script.attempt(fmt::format("run until {} within {}ms", condition, limit(s)));
-  s.script.say("expect " + condition);
-}
-
 // A leader that hears nobody must not be taken for the one that is waited for: one that is paused,
 // say, and was deposed meanwhile.
 std::optional<ServerId> demand_leader(Scene& s) {
@@ -89,6 +84,11 @@ void last_words(Scene& s) {
 }
 
 }  // namespace
+
+void demand(Scene& s, const std::string& condition) {
+  s.script.attempt(fmt::format("run until {} within {}ms", condition, limit(s)));
+  s.script.say("expect " + condition);
+}
 
 // A leader may lose its office again while the last words of the troubles arrive, or remove itself
 // when it commits a change that it found in its log. So there is more than one attempt.

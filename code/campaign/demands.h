@@ -3,9 +3,14 @@
 /// What is demanded of a cluster of which a majority can work. Each demand is a line or two of the
 /// scenario: time passes until it is met or its limit is reached, and then it is expected.
 
+#include <string>
+
 #include "campaign/scene.h"
 
 namespace raft {
+
+/// This condition of the scenario language comes to hold.
+void demand(Scene& scene, const std::string& condition);
 
 /// A server that hears the others leads, and something new is committed.
 void demand_commit(Scene& scene);

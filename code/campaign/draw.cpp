@@ -3,6 +3,7 @@
 #include "campaign/beginning.h"
 #include "campaign/damaged_message.h"
 #include "campaign/demands.h"
+#include "campaign/drills.h"
 #include "campaign/recovery.h"
 #include "campaign/trouble.h"
 
@@ -47,6 +48,14 @@ void make_rounds(Scene& scene, DrawnRun& run, Tally& drawn) {
   demand_agreement(scene);
 }
 
+void make_drills(Scene& scene, DrawnRun& run) {
+  const auto kinds = drills_of(*scene.stage().setup().node);
+  for (int left = 2; left > 0 && !kinds.empty() && !scene.script.over(); --left) {
+    run.demands_from = scene.script.lines().size();
+    make_drill(scene, kinds[scene.dice.number(0, kinds.size() - 1)]);
+  }
+}
+
 }  // namespace
 
 DrawnRun draw_run(const NodeType& node, std::uint64_t seed, const LineWatch& watch) {
@@ -55,7 +64,12 @@ DrawnRun draw_run(const NodeType& node, std::uint64_t seed, const LineWatch& wat
   Tally drawn;
   drawn.troubles.resize(troubles().size());
   const bool damaged = damages_a_message(node, seed);
-  damaged ? live_with_damaged_message(scene) : make_rounds(scene, run, drawn);
+  if (damaged) {
+    live_with_damaged_message(scene);
+  } else {
+    make_rounds(scene, run, drawn);
+    make_drills(scene, run);
+  }
   run.lines = scene.script.lines();
   // What the clients saw may be so entangled that the search for an order was ended at its limit.
   // That is no failure, and no pass either: it is counted.

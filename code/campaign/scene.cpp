@@ -45,6 +45,11 @@ std::uint64_t Scene::delay() const {
 
 void Scene::wait_for_messages(unsigned count) { wait(count * delay(), count * delay() + 3); }
 
+bool Scene::comes_about(const std::string& condition) {
+  const auto patience = 2 * timing().election_timeout_max;
+  return script.attempt(fmt::format("run until {} within {}ms", condition, patience));
+}
+
 std::string Scene::propose(ServerId server) {
   const std::string command = script.fresh_command();
   script.attempt(fmt::format("propose {} {}", to_string(server), command));

@@ -25,6 +25,7 @@ struct Scene {
   bool hasty = false;        ///< the clock of a server is known to be too fast
 
   const Stage& stage() const { return script.stage(); }
+  const Timing& timing() const { return stage().setup().timing; }
 
   // ---- who is there
 
@@ -51,6 +52,8 @@ struct Scene {
   void wait(std::uint64_t low, std::uint64_t high);
   /// Lets so much time pass that a message arrives, and one in answer, and so on.
   void wait_for_messages(unsigned count);
+  /// Lets time pass until the condition holds, two of the longest election timeouts at most.
+  bool comes_about(const std::string& condition);
   /// How long a message takes at most, in whole milliseconds, at least 1.
   std::uint64_t delay() const;
   /// Proposes a new command; returns it.

@@ -48,8 +48,10 @@ class Script {
   /// what would deceive one of them is not said. Leases need that (clients/leader_lease.h).
   void keep_time() { keeps_time_ = true; }
 
-  /// A command that nobody has proposed yet; its key is none of the clients'.
-  std::string fresh_command() { return "t=" + std::to_string(++commands_); }
+  /// What the script's own commands write to; it is none of the clients' keys.
+  static constexpr const char* key = "t";
+  /// A command that nobody has proposed yet.
+  std::string fresh_command() { return std::string(key) + "=" + std::to_string(++commands_); }
 
   bool over() const { return failure_.has_value(); }
   const std::optional<Failure>& failure() const { return failure_; }

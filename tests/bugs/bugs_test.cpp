@@ -69,22 +69,16 @@ INSTANTIATE_TEST_SUITE_P(Bugs, ABug, testing::ValuesIn(all_bugs()), called);
 // What the book states of all of them.
 constexpr unsigned most_seeds = 500;
 
-// The others show in their scenarios alone.
-std::vector<Bug> found_by_campaigns() {
-  std::vector<Bug> found = all_bugs();
-  std::erase_if(found, [](const Bug& bug) { return bug.seeds == 0; });
-  return found;
-}
-
 class ACampaign : public testing::TestWithParam<Bug> {};
 
 // A run depends on its seed alone, so the last of the seeds is enough.
 TEST_P(ACampaign, finds_the_bug_within_its_seeds) {
   EXPECT_TRUE(draw_run(GetParam().node, GetParam().seeds).failure);
+  EXPECT_GE(GetParam().seeds, 1u);
   EXPECT_LE(GetParam().seeds, most_seeds);
 }
 
-INSTANTIATE_TEST_SUITE_P(Bugs, ACampaign, testing::ValuesIn(found_by_campaigns()), called);
+INSTANTIATE_TEST_SUITE_P(Bugs, ACampaign, testing::ValuesIn(all_bugs()), called);
 
 TEST(Bugs, each_bug_takes_the_place_of_something) {
   for (const Bug& bug : all_bugs()) EXPECT_EQ(bug.replaces.size(), bug.parts.size()) << bug.name;
@@ -106,16 +100,12 @@ std::string joined(const std::vector<std::string>& words) {
   return text;
 }
 
-std::string seeds_in_book(const Bug& bug) {
-  return bug.seeds == 0 ? "none" : std::to_string(bug.seeds);
-}
-
 TEST(Bugs, the_book_says_of_each_bug_what_the_program_says) {
   const auto page = text_in(std::filesystem::path(RAFT_SOURCE_DIR) / "docs" / "bugs.md");
   for (const Bug& bug : all_bugs()) {
-    EXPECT_THAT(page,
-                testing::HasSubstr("| " + bug.name + " | " + bug.does + " | " + bug.origin + " | " +
-                                   joined(bug.breaks) + " | " + seeds_in_book(bug) + " |\n"));
+    EXPECT_THAT(
+        page, testing::HasSubstr("| " + bug.name + " | " + bug.does + " | " + bug.origin + " | " +
+                                 joined(bug.breaks) + " | " + std::to_string(bug.seeds) + " |\n"));
   }
 }
 

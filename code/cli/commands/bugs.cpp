@@ -51,15 +51,12 @@ void print_list(const Screen& screen) {
 }
 
 std::string who_finds(const Bug& bug) {
-  if (bug.seeds == 0) return "by its scenario; campaigns are not known to find it";
   return "by a campaign, within " + counted(bug.seeds, "seed");
 }
 
 std::string how_to_see(const Bug& bug) {
-  std::string how =
-      as_typed(fmt::format("raft run tests/bugs/{}.raft --bug {}", bug.name, bug.name));
-  if (bug.seeds > 0) how += "\n  " + as_typed("raft campaign --bug " + bug.name);
-  return how;
+  return as_typed(fmt::format("raft run tests/bugs/{}.raft --bug {}", bug.name, bug.name)) +
+         "\n  " + as_typed("raft campaign --bug " + bug.name);
 }
 
 void print_card(const Bug& bug, const Screen& screen) {
