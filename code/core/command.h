@@ -27,6 +27,11 @@ class Command {
     std::copy(bytes.begin(), bytes.end(), copy.get());
     bytes_ = std::move(copy);
   }
+  /// Shares `block`, in which `bytes` stand and will not be changed; allocates nothing.
+  Command(const std::shared_ptr<char[]>& block, std::string_view bytes)
+      : bytes_(block, bytes.data()), size_(static_cast<std::uint32_t>(bytes.size())) {
+    ensure(size_ == bytes.size(), "a command of less than 4 GiB");
+  }
 
   std::string_view bytes() const { return {bytes_.get(), size_}; }
 

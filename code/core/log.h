@@ -74,6 +74,8 @@ class Log {
   /// All entries that the log has.
   std::span<const Entry> entries() const { return entries_; }
 
+  /// Up to so many entries, appending moves none of those that are there.
+  void reserve(std::size_t entries) { entries_.reserve(entries); }
   void append(Entry entry) {
     entries_.push_back(std::move(entry));
     last_index_ = last_index_.next();

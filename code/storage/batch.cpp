@@ -1,6 +1,7 @@
 #include "storage/batch.h"
 
 #include <algorithm>
+#include <array>
 #include <cstring>
 #include <optional>
 
@@ -20,11 +21,11 @@ std::uint32_t number_at(std::string_view bytes, std::size_t at) {
 
 // With what the checksum of a sector begins.
 std::uint32_t place_checksum(const BatchPlace& place, std::uint64_t offset) {
-  std::string place_bytes;
-  Encoder encoder(place_bytes);
-  encoder.u64(offset);
-  encoder.u32(place.chain);
-  return crc32c(place_bytes, place.life);
+  // As an Encoder would write them; to make a string for each sector would take too long.
+  std::array<char, 12> bytes;
+  for (std::size_t i = 0; i < 8; ++i) bytes[i] = static_cast<char>(offset >> 8 * i);
+  for (std::size_t i = 0; i < 4; ++i) bytes[8 + i] = static_cast<char>(place.chain >> 8 * i);
+  return crc32c({bytes.data(), bytes.size()}, place.life);
 }
 
 std::uint32_t sector_checksum(std::string_view sector, const BatchPlace& place,

@@ -17,8 +17,10 @@
 ///   itself, in any order. A sector is written whole or not at all. A name that was created,
 ///   renamed or removed and not synced may be there or not; a rename happens whole or not at all.
 
+#include <cstddef>
 #include <cstdint>
 #include <expected>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -130,6 +132,11 @@ class DiskReader {
   /// `size` bytes from `offset` on; an error if the file has fewer.
   std::expected<std::string, DiskError> read(const std::string& file, std::uint64_t offset,
                                              std::uint64_t size) const;
+  /// Memory in which to keep `size` bytes of what was read; it may outlive the disk. A disk that
+  /// knows its system may know a faster way to get much of it.
+  virtual std::shared_ptr<char[]> memory(std::size_t size) const {
+    return std::make_shared_for_overwrite<char[]>(size);
+  }
 
   friend bool operator==(const DiskReader&, const DiskReader&) = default;
 };

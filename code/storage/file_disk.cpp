@@ -3,11 +3,13 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <sys/file.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
+#include <future>
 #include <memory>
 #include <system_error>
 
@@ -55,6 +57,22 @@ std::expected<void, DiskError> make_directory(const std::string& directory) {
   if (!parent) return std::unexpected(parent.error());
   if (::fsync(parent->number()) == 0) return {};
   return std::unexpected(system_error("sync the directory that holds", directory, errno));
+}
+
+constexpr std::size_t small_page = std::size_t{4} << 10;
+constexpr std::size_t huge_page = std::size_t{2} << 20;
+
+void touch_pages(std::span<char> memory) {
+  for (std::size_t at = 0; at < memory.size(); at += small_page) memory[at] = 0;
+}
+
+// The system finds and clears a page when it is first touched. That can take longer than all the
+// rest of a recovery, so a second thread does half of it, if one is to be had.
+void touch_in_halves(std::span<char> memory) {
+  const std::size_t half = memory.size() / 2;
+  const auto other = std::async(touch_pages, memory.subspan(half));
+  touch_pages(memory.first(half));
+  other.wait();
 }
 
 }  // namespace
@@ -239,6 +257,20 @@ std::expected<void, DiskError> FileDisk::read_into(std::span<char> into, const s
     offset += static_cast<std::uint64_t>(got);
   }
   return {};
+}
+
+std::shared_ptr<char[]> FileDisk::memory(std::size_t size) const {
+  if (size < 2 * huge_page) return DiskReader::memory(size);
+  void* const pages =
+      ::mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  if (pages == MAP_FAILED) return DiskReader::memory(size);
+  std::shared_ptr<char[]> block(static_cast<char*>(pages),
+                                [size](char* mapped) { ::munmap(mapped, size); });
+#if defined(MADV_HUGEPAGE)
+  ::madvise(pages, size, MADV_HUGEPAGE);  // if this is refused, small pages will do
+#endif
+  touch_in_halves({block.get(), size});
+  return block;
 }
 
 }  // namespace raft::storage

@@ -5,9 +5,11 @@
 /// they hold, before the first batch is written to it, so that `fdatasync` has data to write and no
 /// more.
 
+#include <cstddef>
 #include <cstdint>
 #include <expected>
 #include <map>
+#include <memory>
 #include <span>
 #include <string>
 #include <string_view>
@@ -52,6 +54,8 @@ class FileDisk final : public DiskReader {
   std::expected<std::uint64_t, DiskError> size(const std::string& file) const override;
   std::expected<void, DiskError> read_into(std::span<char> into, const std::string& file,
                                            std::uint64_t offset) const override;
+  /// Much memory comes in huge pages, if the system has them, and has been touched already.
+  std::shared_ptr<char[]> memory(std::size_t size) const override;
 
  private:
   using Done = std::expected<void, DiskError>;

@@ -101,7 +101,8 @@ std::expected<SegmentBytes, Unrecoverable> read_segment(const DiskReader& disk,
 }
 
 std::expected<SegmentEnd, Unrecoverable> visit_batches(const SegmentBytes& segment,
-                                                       const VisitBatch& visit) {
+                                                       const VisitBatch& visit,
+                                                       CommandBlocks* blocks) {
   const std::uint32_t life = life_of(segment.header);
   const auto wrong = [&](std::uint64_t offset, std::string what) {
     return std::unexpected(Unrecoverable{.file = segment.file(),
@@ -121,7 +122,7 @@ std::expected<SegmentEnd, Unrecoverable> visit_batches(const SegmentBytes& segme
     if (const auto* torn = std::get_if<TornBatch>(&found)) end.torn = torn->size;
     const auto* batch = std::get_if<WholeBatch>(&found);
     if (batch == nullptr) return end;
-    auto records = decode_records(batch->payload);
+    auto records = decode_records(batch->payload, blocks);
     if (!records) return wrong(end.offset, records.error());
     if (const auto objection = visit(end.offset, *batch, std::move(*records))) {
       return wrong(end.offset, *objection);

@@ -71,8 +71,9 @@ struct SegmentEnd {
 /// A batch as it was found, and its offset. What it returns is what is wrong with it.
 using VisitBatch = std::function<std::optional<std::string>(
     std::uint64_t offset, const WholeBatch& batch, std::vector<Record> records)>;
-/// Visits the batches of a segment in their order.
+/// Visits the batches of a segment in their order. `blocks`, if given, keep the commands.
 std::expected<SegmentEnd, Unrecoverable> visit_batches(const SegmentBytes& segment,
-                                                       const VisitBatch& visit);
+                                                       const VisitBatch& visit,
+                                                       CommandBlocks* blocks = nullptr);
 
 }  // namespace raft::storage

@@ -22,14 +22,15 @@ void put(Encoder& out, LogPosition position) {
 // Reads what the record's kind announces. `wrong` says what was found that cannot be.
 class RecordReader {
  public:
-  explicit RecordReader(std::string_view payload) : in_(payload) {}
+  RecordReader(std::string_view payload, CommandBlocks* blocks) : in_(payload), blocks_(blocks) {}
 
   // The next record; none at the end, and where something is wrong.
   std::optional<Record> next() {
     if (in_.rest().empty()) return std::nullopt;
     std::optional<Record> record = of_kind(in_.u8());
     if (in_.failed()) wrong_ = "a record is longer than its batch";
-    return wrong_.empty() ? record : std::nullopt;
+    if (!wrong_.empty()) return std::nullopt;
+    return record;
   }
   const std::string& wrong() const { return wrong_; }
 
@@ -92,10 +93,15 @@ class RecordReader {
       wrong_ = "an entry is of no kind that there is";
     }
     const std::uint32_t size = in_.u32();
-    return {.term = term, .kind = EntryKind{kind}, .command = Command(in_.bytes(size))};
+    return {.term = term, .kind = EntryKind{kind}, .command = command(in_.bytes(size))};
+  }
+
+  Command command(std::string_view bytes) {
+    return blocks_ != nullptr ? blocks_->keep(bytes) : Command(bytes);
   }
 
   Decoder in_;
+  CommandBlocks* blocks_;
   std::string wrong_;
 };
 
@@ -134,9 +140,10 @@ void encode(const LogStart& record, std::string& out) {
   put(encoder, record.position);
 }
 
-std::expected<std::vector<Record>, std::string> decode_records(std::string_view payload) {
+std::expected<std::vector<Record>, std::string> decode_records(std::string_view payload,
+                                                               CommandBlocks* blocks) {
   std::vector<Record> records;
-  RecordReader reader(payload);
+  RecordReader reader(payload, blocks);
   while (std::optional<Record> record = reader.next()) records.push_back(std::move(*record));
   if (!reader.wrong().empty()) return std::unexpected(reader.wrong());
   if (records.empty()) return std::unexpected("no record stands here");

@@ -23,6 +23,7 @@
 #include "core/log.h"
 #include "core/vocabulary.h"
 #include "node/effects.h"
+#include "storage/command_blocks.h"
 
 namespace raft::storage {
 
@@ -65,6 +66,9 @@ void encode(const LogStart& start, std::string& out);
 
 /// The records of a batch, one at least, or what is wrong with them. Takes any bytes, and no more
 /// memory than a small multiple of their number.
-std::expected<std::vector<Record>, std::string> decode_records(std::string_view payload);
+/// @param payload of the batch
+/// @param blocks keep the commands; without them each has memory of its own
+std::expected<std::vector<Record>, std::string> decode_records(std::string_view payload,
+                                                               CommandBlocks* blocks = nullptr);
 
 }  // namespace raft::storage

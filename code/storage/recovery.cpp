@@ -1,5 +1,7 @@
 #include "storage/recovery.h"
 
+#include <algorithm>
+#include <cstddef>
 #include <utility>
 #include <vector>
 
@@ -21,13 +23,14 @@ struct LastSegment {
 class Recovery {
  public:
   Recovery(const DiskReader& disk, const LogSettings& settings)
-      : disk_(disk), settings_(settings) {}
+      : disk_(disk), settings_(settings), commands_(disk) {}
 
   std::expected<Recovered, Unrecoverable> run() {
     const auto files = list_log_files(disk_);
     if (!files) return std::unexpected(files.error());
     for (const std::uint64_t number : files->segments) {
       if (const auto refused = read(number)) return std::unexpected(*refused);
+      if (last_ && number == files->segments.front()) make_room(*files);
     }
     if (!last_ && unused_.value_or(1) != 1) return std::unexpected(missing_before(*unused_));
     const std::uint64_t oldest = last_ ? replay_.segments().front().number : 1;
@@ -47,12 +50,12 @@ class Recovery {
       return foreign(segment->file(), segment->header.owner, settings_.owner);
     if (unused_) return without_batch(*unused_);
     const std::uint32_t chain_before = last_ ? last_->end.chain : 0;
-    const auto end = visit_batches(
-        *segment, [&](std::uint64_t offset, const WholeBatch&, std::vector<Record> records) {
-          const bool first = offset == sector_size;
-          if (first) replay_.enter(number, segment->header.size);
-          return replay_.perform(std::move(records), first, chain_before);
-        });
+    const auto replay = [&](std::uint64_t offset, const WholeBatch&, std::vector<Record> records) {
+      const bool first = offset == sector_size;
+      if (first) replay_.enter(number, segment->header.size);
+      return replay_.perform(std::move(records), first, chain_before);
+    };
+    const auto end = visit_batches(*segment, replay, &commands_);
     if (!end) return end.error();
     const bool written = end->last_batch || end->torn != 0;
     if (written && last_ && last_->end.torn != 0) return torn_in_the_middle();
@@ -69,6 +72,16 @@ class Recovery {
     return std::nullopt;
   }
   // [read-segment]-end
+
+  // A log that grows step by step touches twice the memory that it ends with. So, once the first
+  // segment is read, we guess that each of that size has as many entries. Others do not count: a
+  // heap of empty files must not make us ask for memory.
+  void make_room(const LogFiles& files) {
+    const auto alike = std::ranges::count_if(files.segments, [&](std::uint64_t number) {
+      return disk_.size(segment_name(number)) == last_->header.size;
+    });
+    replay_.expect_times(static_cast<std::size_t>(alike));
+  }
 
   std::optional<TornTail> torn() const {
     if (torn_unused_ != 0) {
@@ -126,6 +139,7 @@ class Recovery {
   const DiskReader& disk_;
   const LogSettings& settings_;
   std::string memory_;  // for the bytes of one segment after the other
+  CommandBlocks commands_;
   Replay replay_;
   std::optional<LastSegment> last_;      // the last one with a whole batch
   std::optional<std::uint64_t> unused_;  // the one behind it

@@ -4,6 +4,7 @@
 /// oldest segments may be gone, and with them entries that the log has given up since then; until
 /// the record comes that says so, the log has a hole at its beginning.
 
+#include <cstddef>
 #include <cstdint>
 #include <expected>
 #include <optional>
@@ -39,6 +40,8 @@ class Replay {
   std::optional<std::string> perform(std::vector<Record> records, bool first, std::uint32_t chain);
   /// The records that follow stand in this segment.
   void enter(std::uint64_t segment, std::uint64_t size);
+  /// Makes room for so many times the entries that there are now.
+  void expect_times(std::size_t times) { log_.reserve(times * log_.entries().size()); }
 
   /// What the records amount to, or what is missing.
   std::expected<Saved, std::string> finish();

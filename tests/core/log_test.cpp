@@ -270,5 +270,14 @@ TEST(LogDeathTest, an_index_outside_the_log_is_our_own_bug) {
   EXPECT_DEATH(log.truncate_from(LogIndex{0}), "this is a bug: expected an index to truncate from");
 }
 
+TEST(Log, entries_stay_in_their_place_while_there_is_room) {
+  Log log;
+  log.reserve(100);
+  log.append(Entry{});
+  const Entry* const first = log.entries().data();
+  while (log.entries().size() < 100) log.append(Entry{});
+  EXPECT_EQ(log.entries().data(), first);
+}
+
 }  // namespace
 }  // namespace raft
