@@ -31,6 +31,16 @@ VirtualTime longest_timeout(const Stage& stage) {
   return stage.setup().tick * stage.setup().timing.election_timeout_max;
 }
 
+// A save that needs a new segment waits for up to twenty syncs (storage/spare_segment.h). If that
+// can fill an election timeout, a leader may be right to take the disk for dead, and to resign.
+bool a_save_may_be_late(const Stage& stage) {
+  const VirtualTime timeout = stage.setup().tick * stage.setup().timing.election_timeout_min;
+  const VirtualTime left = timeout - heartbeat_interval(stage) - round_trip(stage);
+  return std::ranges::any_of(stage.servers(), [&](ServerId server) {
+    return 20 * stage.disk_model(server).sync_max > left;
+  });
+}
+
 std::string text_of(VirtualTime time) { return std::to_string(time.count() / 1000) + " ms"; }
 
 bool decide(ServerSet servers, const Configuration& members) {
@@ -123,7 +133,8 @@ Liveness::Verdict Liveness::look_at_reign(const Stage& stage) {
       return {};
     }
     const bool goes = !stage.view(reign_->leader).members.electorate().contains(reign_->leader);
-    if (!goes) return deposed(stage, *reign_);
+    const bool resigned = leader.term_and_vote.current_term == reign_->term;
+    if (!goes && !(resigned && a_save_may_be_late(stage))) return deposed(stage, *reign_);
   }
   const auto leader = stage.leader();
   if (!leader) return reign_.reset(), std::nullopt;

@@ -48,6 +48,18 @@ TEST(Liveness, AClusterThatNothingTroublesMeetsEveryDemand) {
   }
 }
 
+TEST(Liveness, ALeaderMayResignWhileASlowDiskMakesItsFirstSegment) {
+  Stage alone({.node = *find_node_type("availability"),
+               .servers = 1,
+               .disk = {.sync_min = 30ms, .sync_max = 30ms},
+               .demanded = LivenessDemands::all()});
+  ASSERT_TRUE(alone.run_until([](const Stage& now) { return now.leader() == S1; }, 1s));
+  EXPECT_TRUE(alone.run_until([](const Stage& now) { return !now.leader(); }, 1s));
+  alone.run_for(2s);
+  EXPECT_EQ(broken_by(alone), "nothing");
+  EXPECT_EQ(alone.leader(), S1);
+}
+
 TEST(Liveness, ALeaderThatCrashesOrIsCutOffMayBeReplaced) {
   Stage crashed = led_by_s1();
   crashed.crash(S1);
