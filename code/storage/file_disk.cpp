@@ -59,20 +59,19 @@ std::expected<void, DiskError> make_directory(const std::string& directory) {
   return std::unexpected(system_error("sync the directory that holds", directory, errno));
 }
 
-constexpr std::size_t small_page = std::size_t{4} << 10;
 constexpr std::size_t huge_page = std::size_t{2} << 20;
 
-void touch_pages(std::span<char> memory) {
-  for (std::size_t at = 0; at < memory.size(); at += small_page) memory[at] = 0;
-}
-
 // The system finds and clears a page when it is first touched. That can take longer than all the
-// rest of a recovery, so a second thread does half of it, if one is to be had.
-void touch_in_halves(std::span<char> memory) {
-  const std::size_t half = memory.size() / 2;
-  const auto other = std::async(touch_pages, memory.subspan(half));
-  touch_pages(memory.first(half));
-  other.wait();
+// rest of a recovery, so a second thread has it done ahead of the one that fills the memory. All of
+// this is advice: where the system does not take it, pages come one by one as ever.
+std::shared_future<void> prepare_pages([[maybe_unused]] std::span<char> memory) {
+#if defined(MADV_POPULATE_WRITE)
+  ::madvise(memory.data(), memory.size(), MADV_HUGEPAGE);
+  const std::span<char> ahead = memory.subspan(2 * huge_page);
+  return std::async([ahead] { ::madvise(ahead.data(), ahead.size(), MADV_POPULATE_WRITE); });
+#else
+  return {};
+#endif
 }
 
 }  // namespace
@@ -264,13 +263,11 @@ std::shared_ptr<char[]> FileDisk::memory(std::size_t size) const {
   void* const pages =
       ::mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   if (pages == MAP_FAILED) return DiskReader::memory(size);
-  std::shared_ptr<char[]> block(static_cast<char*>(pages),
-                                [size](char* mapped) { ::munmap(mapped, size); });
-#if defined(MADV_HUGEPAGE)
-  ::madvise(pages, size, MADV_HUGEPAGE);  // if this is refused, small pages will do
-#endif
-  touch_in_halves({block.get(), size});
-  return block;
+  const std::span block(static_cast<char*>(pages), size);
+  return {block.data(), [size, prepared = prepare_pages(block)](char* mapped) {
+            if (prepared.valid()) prepared.wait();
+            ::munmap(mapped, size);
+          }};
 }
 
 }  // namespace raft::storage

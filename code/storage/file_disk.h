@@ -54,7 +54,8 @@ class FileDisk final : public DiskReader {
   std::expected<std::uint64_t, DiskError> size(const std::string& file) const override;
   std::expected<void, DiskError> read_into(std::span<char> into, const std::string& file,
                                            std::uint64_t offset) const override;
-  /// Much memory comes in huge pages, if the system has them, and has been touched already.
+  /// Much memory comes in huge pages, if the system has them, which a thread of its own makes
+  /// ready.
   std::shared_ptr<char[]> memory(std::size_t size) const override;
 
  private:

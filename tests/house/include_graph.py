@@ -43,7 +43,7 @@ ORDER = [
     "tutor",        # what judges the exercises, in the terminal and in the page
     "playground",   # the page's face of the stage
     "figure",       # JavaScript: a figure of the book, which plays in its page
-    "service",      # the process: the one room with threads and sockets
+    "service",      # the process: the one room with sockets
     "cli",          # the program: on top of all
 ]
 
