@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <concepts>
 #include <cstdint>
 #include <type_traits>
@@ -15,12 +16,35 @@
 #include "scenario/scenario_printer.h"
 #include "scenario/scenario_text.h"
 #include "scenario/scenario_values.h"
-#include "text/in_quotes.h"
 
 namespace raft {
 namespace {
 
 std::string_view called(std::string_view field) { return field.substr(0, field.find('_')); }
+
+// ---- a piece of a snapshot has any bytes, and a line has not: \x0a stands for one
+
+std::string with_escapes(std::string_view bytes) {
+  std::string text;
+  for (const char c : bytes) {
+    const bool plain = c >= ' ' && c <= '~' && c != '"' && c != '\\';
+    text += plain ? std::string(1, c) : fmt::format("\\x{:02x}", static_cast<std::uint8_t>(c));
+  }
+  return text;
+}
+
+std::string without_escapes(std::string_view text) {
+  std::string bytes;
+  while (!text.empty()) {
+    std::uint8_t byte = 0;
+    const bool escape =
+        text.size() >= 4 && text.starts_with("\\x") &&
+        std::from_chars(text.data() + 2, text.data() + 4, byte, 16).ptr == text.data() + 4;
+    bytes += escape ? static_cast<char>(byte) : text.front();
+    text.remove_prefix(escape ? 4 : 1);
+  }
+  return bytes;
+}
 
 // ---- how a field is written, by its type: as a form says it, and as a line has it
 
@@ -50,7 +74,8 @@ std::optional<std::uint64_t> take(ScenarioLine& line, std::type_identity<std::ui
   return take_number(line, "a number");
 }
 std::optional<std::string> take(ScenarioLine& line, std::type_identity<std::string>) {
-  return take_text(line, line.form());
+  const auto text = take_text(line, line.form());
+  return text ? std::optional(without_escapes(*text)) : std::nullopt;
 }
 
 std::string text_of(const LogPosition& value) { return position_text(value); }
@@ -58,7 +83,7 @@ std::string text_of(LogIndex value) { return to_string(value); }
 std::string text_of(const Entries& value) { return log_text(value.span()); }
 std::string text_of(const Snapshot& value) { return position_text(value.last); }
 std::string text_of(std::uint64_t value) { return std::to_string(value); }
-std::string text_of(const std::string& value) { return quoted_text(value); }
+std::string text_of(const std::string& value) { return '"' + with_escapes(value) + '"'; }
 
 template <class T>
 void add_text(std::string& text, std::string_view word, const std::optional<T>& value) {

@@ -234,6 +234,14 @@ TEST(ScenarioPrinter, AnActionThatWasNeverWrittenIsReadAgain) {
   expect_read_again(action::Note{"all of it"});
 }
 
+TEST(ScenarioPrinter, AForgedPieceOfAnyBytesIsReadAgain) {
+  std::string bytes = "\\x41";
+  for (int byte = 0; byte < 256; ++byte) bytes += static_cast<char>(byte);
+  Said<InstallSnapshot> said;
+  std::get<std::optional<std::string>>(said.fields) = bytes;
+  expect_read_again(action::Forge{ServerId{1}, ServerId{2}, Term{1}, said});
+}
+
 TEST(ScenarioPrinter, AStatementWithoutItsTextIsToldAsItWouldBeWritten) {
   Stage stage({.node = *find_node_type("raft")});
   Director director;
