@@ -36,7 +36,8 @@ add_subdirectory(proto)
 
 file(GLOB SERVICE_SOURCES CONFIGURE_DEPENDS *.cpp)
 list(TRANSFORM INPUT_SOURCES PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
-list(REMOVE_ITEM SERVICE_SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/main.cpp ${INPUT_SOURCES})
+list(REMOVE_ITEM SERVICE_SOURCES ${INPUT_SOURCES})
+list(FILTER SERVICE_SOURCES EXCLUDE REGEX "/(main|header_guard)[.]cpp$")
 add_library(raft-service STATIC ${SERVICE_SOURCES})
 target_link_libraries(raft-service PUBLIC raft-input
   PRIVATE raft-protocol raft-live CLI11::CLI11 nlohmann_json::nlohmann_json Threads::Threads
@@ -48,6 +49,11 @@ set_target_properties(raft-service PROPERTIES UNITY_BUILD_BATCH_SIZE 20)
 
 add_executable(raftd main.cpp)
 target_link_libraries(raftd PRIVATE raft-service absl::synchronization)
+if(gRPC_VERSION MATCHES "^1[.]51[.]")
+  target_sources(raftd PRIVATE header_guard.cpp)
+  compile_alone(header_guard.cpp)
+  target_link_libraries(raftd PRIVATE absl::status ${CMAKE_DL_LIBS})
+endif()
 install(TARGETS raftd RUNTIME COMPONENT program)
 # For a machine that starts it by itself: the unit says where raftd is, which is known by now.
 install(CODE "

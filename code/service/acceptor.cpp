@@ -8,6 +8,8 @@
 #include <chrono>
 #include <utility>
 
+#include "service/log_line.h"
+
 namespace raft::service {
 namespace {
 
@@ -16,23 +18,13 @@ using asio::ip::tcp;
 using boost::system::error_code;
 
 constexpr std::chrono::seconds barred_for{10};
+constexpr int barred_after = 3;  // offences
 
 // Some systems allow a billion, and each connection takes memory.
 int most_files_of_process() {
   rlimit files = {};
   ::getrlimit(RLIMIT_NOFILE, &files);
   return static_cast<int>(std::min<rlim_t>(files.rlim_cur, 1 << 15));
-}
-
-// Nobody, if the file is no connection. A port for IPv6 hears IPv4 too, in a notation of its own.
-tcp::endpoint caller_at(int file) {
-  tcp::endpoint caller;
-  auto size = static_cast<socklen_t>(caller.capacity());
-  if (::getpeername(file, caller.data(), &size) != 0) return {};
-  if (caller.address().is_v6() && caller.address().to_v6().is_v4_mapped()) {
-    caller.address(asio::ip::make_address_v4(asio::ip::v4_mapped, caller.address().to_v6()));
-  }
-  return caller;
 }
 
 std::expected<tcp::endpoint, error_code> endpoint_of(const std::string& address,
@@ -48,6 +40,17 @@ std::expected<tcp::endpoint, error_code> endpoint_of(const std::string& address,
 }
 
 }  // namespace
+
+// A port for IPv6 hears IPv4 too, in a notation of its own.
+tcp::endpoint caller_at(int file) {
+  tcp::endpoint caller;
+  auto size = static_cast<socklen_t>(caller.capacity());
+  if (::getpeername(file, caller.data(), &size) != 0) return {};
+  if (caller.address().is_v6() && caller.address().to_v6().is_v4_mapped()) {
+    caller.address(asio::ip::make_address_v4(asio::ip::v4_mapped, caller.address().to_v6()));
+  }
+  return caller;
+}
 
 Acceptor::Acceptor(asio::io_context& context, double share, Handler handler)
     : context_(context),
@@ -81,23 +84,42 @@ void Acceptor::end() {
 
 // Another thread may close the file at any moment, and its number may then be somebody else's. A
 // copy stays what it is.
-void Acceptor::expel(const tcp::endpoint& caller) {
+void Acceptor::hang_up(const tcp::endpoint& caller) {
   for (int file = 0; file <= highest_file_; ++file) {
     if (caller_at(file) != caller) continue;
     const int copy = ::dup(file);
     if (caller_at(copy) == caller) ::shutdown(copy, SHUT_RDWR);
     ::close(copy);
-    barred_until_[caller.address()] = std::chrono::steady_clock::now() + barred_for;
   }
+}
+
+void Acceptor::bar(const asio::ip::address& machine) {
+  offenders_[machine] = {barred_after, std::chrono::steady_clock::now() + barred_for};
+}
+
+void Acceptor::warn(const asio::ip::address& machine) {
+  forgive();
+  const Offender first{.forgiven_at = std::chrono::steady_clock::now() + barred_for};
+  if (++offenders_.try_emplace(machine, first).first->second.offences != barred_after) return;
+  log_line(
+      Gravity::warning,
+      "a client at " + machine.to_string() +
+          " keeps sending much without a request: no new connection from there for ten seconds");
+  bar(machine);
+}
+
+void Acceptor::forgive() {
+  const auto now = std::chrono::steady_clock::now();
+  std::erase_if(offenders_, [&](const auto& one) { return one.second.forgiven_at <= now; });
 }
 
 // A new file gets the lowest number that is free, so its number says how many there are.
 bool Acceptor::is_welcome(Socket& socket) {
   const int file = socket.native_handle();
   highest_file_ = std::max(highest_file_, file);
-  const auto now = std::chrono::steady_clock::now();
-  std::erase_if(barred_until_, [&](const auto& one) { return one.second <= now; });
-  return file < most_files_ && !barred_until_.contains(caller_at(file).address());
+  forgive();
+  const auto known = offenders_.find(caller_at(file).address());
+  return file < most_files_ && (known == offenders_.end() || known->second.offences < barred_after);
 }
 
 void Acceptor::accept(Port& port) {

@@ -23,6 +23,9 @@ namespace raft::service {
 inline constexpr double share_of_clients = 0.75;
 inline constexpr double share_of_members = 0.875;
 
+/// Who is at the other end of this file; nobody, if it is no connection. From any thread.
+boost::asio::ip::tcp::endpoint caller_at(int file);
+
 /// Belongs to the thread that runs the context.
 class Acceptor {
  public:
@@ -40,10 +43,13 @@ class Acceptor {
   std::expected<void, std::string> listen(const std::string& address);
   void begin();
   void end();
-  /// Hangs up on this connection, whoever has it now. Its client would be back at once, so for ten
-  /// seconds new ones from the same machine are hung up on, too. Nothing happens if it has gone.
-  /// O(open files).
-  void expel(const boost::asio::ip::tcp::endpoint& caller);
+  /// Hangs up on this connection, whoever has it now. Nothing happens if it has gone. O(open
+  /// files).
+  void hang_up(const boost::asio::ip::tcp::endpoint& caller);
+  /// For ten seconds new connections from this machine are hung up on. Those that are open stay.
+  void bar(const boost::asio::ip::address& machine);
+  /// It has done what an honest client does seldom. The third time within ten seconds it is barred.
+  void warn(const boost::asio::ip::address& machine);
 
   /// Of the first address.
   std::uint16_t port() const { return ports_.front().acceptor.local_endpoint().port(); }
@@ -56,6 +62,12 @@ class Acceptor {
     boost::asio::steady_timer pause;
   };
 
+  struct Offender {
+    int offences = 0;
+    std::chrono::steady_clock::time_point forgiven_at = {};
+  };
+
+  void forgive();
   bool is_welcome(Socket& socket);
   void accept(Port& port);
   void accept_later(Port& port);
@@ -65,7 +77,7 @@ class Acceptor {
   Handler handler_;
   std::list<Port> ports_;
   int highest_file_ = 0;
-  std::map<boost::asio::ip::address, std::chrono::steady_clock::time_point> barred_until_;
+  std::map<boost::asio::ip::address, Offender> offenders_;
   bool ends_ = false;
 };
 

@@ -122,7 +122,8 @@ void GrpcListener::expel(const std::string& peer) {
   if (error) return;
   log_line(Gravity::warning,
            fmt::format("a client at {} cancels its calls by the thousand: hung up on", host));
-  acceptor_.expel(caller);
+  acceptor_.hang_up(caller);
+  acceptor_.bar(caller.address());
 }
 
 GrpcListener::~GrpcListener() {

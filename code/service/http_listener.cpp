@@ -40,6 +40,7 @@ class Connection;
 struct Connections {
   std::set<Connection*> open;
   std::uint64_t body_bytes = 0;  // of requests that are still arriving
+  std::function<void(const asio::ip::address&)> does_not_stop;  // told of a client that was refused
 };
 
 // Belongs to the listener's thread, but for what an answer offers.
@@ -47,7 +48,11 @@ class Connection final : public HttpAnswer, public std::enable_shared_from_this<
  public:
   Connection(tcp::socket socket, HttpStream::Tls tls, const HttpListener::Handler& handler,
              const HttpLimits& limits, Connections& all)
-      : stream_(std::move(socket), std::move(tls)), handler_(handler), limits_(limits), all_(all) {
+      : machine_(caller_at(socket.native_handle()).address()),
+        stream_(std::move(socket), std::move(tls)),
+        handler_(handler),
+        limits_(limits),
+        all_(all) {
     all_.open.insert(this);
   }
   ~Connection() override {
@@ -278,12 +283,19 @@ class Connection final : public HttpAnswer, public std::enable_shared_from_this<
   void hear_out() {
     stream_.async_read_some(asio::buffer(ignored_),
                             [self = shared_from_this()](error_code error, std::size_t bytes) {
-                              if (error || bytes > self->still_heard_) return self->hang_up();
-                              self->still_heard_ -= bytes;
-                              self->hear_out();
+                              error ? self->hang_up() : self->heard(bytes);
                             });
   }
+  void heard(std::size_t bytes) {
+    if (bytes > still_heard_) {
+      all_.does_not_stop(machine_);
+      return hang_up();
+    }
+    still_heard_ -= bytes;
+    hear_out();
+  }
 
+  asio::ip::address machine_;
   HttpStream stream_;
   const HttpListener::Handler& handler_;
   const HttpLimits& limits_;
@@ -315,7 +327,9 @@ class HttpListener::Thread {
       : handler_(std::move(handler)),
         limits_(limits),
         tls_(tls),
-        acceptor_(context_, share_of_clients, [this](auto socket) { hear(std::move(socket)); }) {}
+        acceptor_(context_, share_of_clients, [this](auto socket) { hear(std::move(socket)); }) {
+    connections_.does_not_stop = [this](const auto& machine) { acceptor_.warn(machine); };
+  }
 
   std::expected<void, std::string> listen(const std::string& address) {
     return acceptor_.listen(address);

@@ -6,6 +6,7 @@ import struct
 import time
 
 DATA, HEADERS, RST_STREAM, SETTINGS, PING, GOAWAY, WINDOW_UPDATE = 0, 1, 3, 4, 6, 7, 8
+CONTINUATION = 9
 ENDS = 1  # a flag of DATA and HEADERS; of SETTINGS and PING it says that they are an answer
 
 

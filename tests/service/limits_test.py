@@ -16,7 +16,8 @@ import time
 import unittest
 
 from cluster import PATIENCE, b64, begun_for
-from light_client import DATA, ENDS, HEADERS, Connection, field, frame, headers_for, said
+from light_client import (CONTINUATION, DATA, ENDS, HEADERS, Connection, field, frame, headers_for,
+                          said)
 
 RAFTD = os.path.abspath(sys.argv[1])
 MEBIBYTE = 1 << 20
@@ -134,6 +135,56 @@ class Memory(unittest.TestCase):
         unknown = field(15, bytes(2 * MEBIBYTE))
         self.call_many("/v3lockpb.Lock/Lock", field(1, b"lock") + unknown, 300)
         self.serves_within(450)
+
+    def hangs_up_on(self, client, first, others):
+        """The first frame, and then the others, for 48 MiB."""
+        self.enterContext(client.socket).settimeout(PATIENCE)
+        with self.assertRaises(ConnectionError):
+            client.socket.sendall(first + others * (48 * MEBIBYTE // len(others)))
+
+    def test_cve_2023_33953_a_header_of_small_frames_without_an_end(self):
+        fields = (b"\x00\x01x\x64" + b"y" * 100) * 10
+        for url in (self.member.client_url, self.member.peer_url):
+            client = Connection(url, WATCH, b"")
+            self.hangs_up_on(client, frame(HEADERS, 0, 1, client.headers),
+                             frame(CONTINUATION, 0, 1, fields))
+        self.over_grpc()
+        self.serves_within(24)
+
+    def test_cve_2023_33953_a_field_without_an_end_in_headers_that_are_skipped(self):
+        a_gibibyte_follows = b"\x00\x01x\x7f\x80\x80\x80\x80\x04"
+        for flags, kind in ((4, HEADERS), (0, CONTINUATION)):
+            self.hangs_up_on(self.over_grpc(), frame(HEADERS, flags, 1, a_gibibyte_follows),
+                             frame(kind, flags, 1, bytes(PIECE)))
+        self.serves_within(24)
+
+    def test_cve_2023_1428_a_wrong_field_in_a_header_that_is_too_long(self):
+        fields = (b"\x00\x01x\x64" + b"y" * 100) * 100
+        for name in (b"te", b":scheme", b":method", b"content-type", b"grpc-encoding",
+                     b"grpc-timeout", b"grpclb_client_stats", b"lb-cost-bin"):
+            for rest in (fields, b""):
+                with self.subTest(name=name, long=bool(rest)):
+                    client = self.over_grpc()
+                    wrong = bytes([0, len(name)]) + name + b"\x01x"
+                    client.socket.sendall(frame(HEADERS, 4, 3, client.headers + wrong + rest))
+                    time.sleep(0.05)
+                    self.over_grpc()
+
+    def test_a_header_that_is_skipped_does_not_end_its_connection(self):
+        client = self.over_grpc()
+        client.socket.sendall(frame(HEADERS, 4, 1, client.headers))
+        client.ask()
+        while not client.hear():
+            pass
+
+    def test_the_third_endless_header_bars_its_machine_from_http(self):
+        for _ in range(3):
+            self.serves_within(24)
+            self.over_http(POST + b"Long: ", 48)
+        with self.assertRaises(ConnectionError):
+            connection = self.enterContext(contextlib.closing(self.member.connection()))
+            connection.request("GET", "/health")
+            connection.getresponse()
 
     def test_cve_2023_44487_calls_that_are_cancelled_at_once(self):
         bystander, client = self.over_grpc(), self.over_grpc()

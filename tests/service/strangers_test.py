@@ -25,13 +25,12 @@ import tempfile
 import time
 
 from cluster import PATIENCE
-from light_client import DATA, HEADERS, Connection, field, frame, said
+from light_client import CONTINUATION, DATA, HEADERS, Connection, field, frame, said
 from secure_cluster import SecureCluster, certificates
 
 MEBIBYTE = 1 << 20
 MOST_MORE_MEMORY = 256 * MEBIBYTE  # of one member, beside any stranger
 LONG = 10  # seconds: from here on times are judged
-CONTINUATION = 9
 PUT = "/etcdserverpb.KV/Put"
 
 
@@ -185,8 +184,8 @@ def who_do_not_read(ports):
 
 
 STRANGERS = [who_say_nothing, who_never_end_a_greeting, without_a_certificate, who_hang_up_at_once,
-             who_talk_nonsense, with_endless_headers, who_send_slowly, with_ten_thousand_watches,
-             who_do_not_read, who_ask_and_take_it_back]  # these last: their machine is barred
+             who_talk_nonsense, who_send_slowly, with_ten_thousand_watches, who_do_not_read,
+             with_endless_headers, who_ask_and_take_it_back]  # these two are barred for a while
 
 
 # ---- clients, and what is measured
