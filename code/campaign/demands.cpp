@@ -66,6 +66,17 @@ void demand_everything_committed(Scene& s) {
   demand(s, fmt::format("commit {} = {}", to_string(*leader), to_string(last)));
 }
 
+// Where reads rest on leases nobody is paused: who was to be runs on, with the disk that it had.
+void mend_stuck_members(Scene& s) {
+  const auto leader = s.stage().leader();
+  if (!leader || s.script.over()) return;
+  const View view = s.stage().view(*leader);
+  for (const ServerId server : view.members.everyone() & s.acting()) {
+    const bool behind = s.stage().applied(server) < view.commit_index;
+    if (behind && s.stage().disk_model(server).stuck) mend(s, server);
+  }
+}
+
 void demand_same_members(Scene& s) {
   const auto leader = s.stage().leader();
   if (!leader || s.script.over()) return;
@@ -123,6 +134,8 @@ void demand_steady_leader(Scene& s) {
   const std::string name = to_string(*leader);
   const Term term = s.stage().view(*leader).term_and_vote.current_term;
   s.wait(2 * longest_timeout(s), 4 * longest_timeout(s));
+  // It may have been elected with its own removal in its log, and have committed that.
+  if (s.stage().leader() != leader && !s.voters_of(*leader).contains(*leader)) return;
   s.script.say(fmt::format("expect term {} = {}", name, to_string(term)));
   s.script.say("expect leader " + name);
 }
@@ -135,6 +148,7 @@ void demand_agreement(Scene& s) {
   demand_finished_change(s);
   demand_leader(s);
   demand_everything_committed(s);
+  mend_stuck_members(s);
   demand(s, "applied");
   demand_same_members(s);
   s.script.say("expect same stores");

@@ -58,6 +58,21 @@ bool has_later_term(const Stage& stage, ServerId server, Term term) {
   return stage.summary(server).term_and_vote.current_term > term;
 }
 
+// Votes that were promised while the leader was not heard stay good until they are counted, and a
+// pause or a held message can put that off for any time.
+bool promises_may_wait(const Stage& stage, Term term) {
+  const auto paused_while_asking = [&](ServerId server) {
+    return stage.paused(server) && !stage.view(server).leader &&
+           stage.summary(server).term_and_vote.current_term == term;
+  };
+  const auto promises = [&](const Flight* flight) {
+    const auto* reply = std::get_if<RequestPreVoteReply>(&flight->message.body);
+    return reply && reply->vote_granted && flight->message.term == term;
+  };
+  return std::ranges::any_of(stage.servers(), paused_while_asking) ||
+         std::ranges::any_of(stage.in_flight(), promises);
+}
+
 bool leads(const Stage& stage, ServerId server) {
   return stage.running(server) && !stage.paused(server) &&
          stage.summary(server).role == RoleName::leader;
@@ -147,7 +162,8 @@ Liveness::Verdict Liveness::look_at_reign(const Stage& stage) {
   reign_->undisputed = term != handed_over_ && !in_touch.empty() &&
                        std::ranges::none_of(stage.servers(), is_later) &&
                        decide(in_touch, stage.view(*leader).members);
-  reign_->settled = reign_->undisputed && is_settled(stage, *reign_);
+  reign_->settled =
+      reign_->undisputed && is_settled(stage, *reign_) && !promises_may_wait(stage, term);
   reign_->challenger.reset();
   return {};
 }
