@@ -95,6 +95,11 @@ void Liveness::begin(const Stage& stage) {
   news_ = true;
   round_trip_ = round_trip(stage);
   contacts_.look(stage);
+  // Such a disk may be about to be mended. What it has held up is late all the same.
+  if (!reign_ || !a_save_may_be_late(stage)) return;
+  for (const ServerId server : stage.servers()) {
+    if (stage.waits_for_disk(server)) contacts_.interrupt(server, reign_->leader);
+  }
 }
 
 std::optional<Violation> Liveness::look(const Stage& stage) {

@@ -108,7 +108,7 @@ TEST(Draw, whole_servers_survive_30_seeds_in_which_their_disks_know_every_kind_o
 
 // docs/how-we-know.md tells what each of them met.
 TEST(Draw, seeds_at_which_the_campaign_once_was_wrong_pass) {
-  for (const std::uint64_t seed : {10787u, 10991u, 14967u, 16906u, 50380u}) {
+  for (const std::uint64_t seed : {10787u, 10991u, 14967u, 16906u, 50380u, 71541u}) {
     const DrawnRun run = draw_run(**find_node_type("availability"), seed);
     EXPECT_FALSE(run.failure) << "seed " << seed << ", " << run.failure->what;
   }

@@ -102,8 +102,8 @@ TEST(Liveness, ANumberThatNoServerHasIsInTouchWithNobody) {
   Stage stage({.node = *find_node_type("raft"), .servers = 1});
   stage.join(S3);
   Contacts contacts;
-  contacts.look(stage, 0s);
-  contacts.look(stage, 10s);
+  contacts.look(stage);
+  contacts.pass(10s);
   EXPECT_EQ(contacts.of(S1, 5s), (ServerSet{S1, S3}));
 }
 
