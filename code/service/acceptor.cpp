@@ -5,9 +5,12 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <boost/asio/post.hpp>
 #include <chrono>
+#include <mutex>
 #include <utility>
 
+#include "service/complaint.h"
 #include "service/log_line.h"
 
 namespace raft::service {
@@ -19,6 +22,10 @@ using boost::system::error_code;
 
 constexpr std::chrono::seconds barred_for{10};
 constexpr int barred_after = 3;  // offences
+
+// Who hears complaints, by port: each acceptor from its begin() to its end().
+std::mutex hearers_mutex;
+std::map<std::uint16_t, std::function<void(asio::ip::address)>> hearers;
 
 // Some systems allow a billion, and each connection takes memory.
 int most_files_of_process() {
@@ -52,6 +59,17 @@ tcp::endpoint caller_at(int file) {
   return caller;
 }
 
+void complain_of(int file) {
+  tcp::endpoint here;
+  auto size = static_cast<socklen_t>(here.capacity());
+  const tcp::endpoint caller = caller_at(file);
+  if (caller.port() == 0 || ::getsockname(file, here.data(), &size) != 0) return;
+  const std::lock_guard lock(hearers_mutex);
+  if (const auto found = hearers.find(here.port()); found != hearers.end()) {
+    found->second(caller.address());
+  }
+}
+
 Acceptor::Acceptor(asio::io_context& context, double share, Handler handler)
     : context_(context),
       most_files_(static_cast<int>(share * most_files_of_process())),
@@ -71,12 +89,20 @@ std::expected<void, std::string> Acceptor::listen(const std::string& address) {
 }
 
 void Acceptor::begin() {
-  for (Port& port : ports_) accept(port);
+  const std::lock_guard lock(hearers_mutex);
+  for (Port& port : ports_) {
+    hearers[port.acceptor.local_endpoint().port()] = [this](asio::ip::address machine) {
+      asio::post(context_, [this, machine] { warn(machine); });
+    };
+    accept(port);
+  }
 }
 
 void Acceptor::end() {
   ends_ = true;
+  const std::lock_guard lock(hearers_mutex);
   for (Port& port : ports_) {
+    hearers.erase(port.acceptor.local_endpoint().port());
     port.acceptor.close();
     port.pause.cancel();
   }

@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "core/ensure.h"
+#include "service/complaint.h"
 
 #define BEGIN_FRAME                                                        \
   "_ZN9grpc_core11HPackParser10BeginFrameEP19grpc_metadata_batchjNS0_8Bou" \
@@ -40,6 +41,13 @@ Function* of_the_library(const char* name) {
   return reinterpret_cast<Function*>(found);
 }
 
+int file_of(void* connection) {
+  static const auto endpoint =
+      of_the_library<void*(void*)>("_Z27grpc_transport_get_endpointP14grpc_transport");
+  static const auto file = of_the_library<int(void*)>("_Z20grpc_endpoint_get_fdP13grpc_endpoint");
+  return file(endpoint(connection));
+}
+
 }  // namespace
 
 void begin_frame(void* parser, void* header, std::uint32_t limit, Boundary boundary,
@@ -55,6 +63,7 @@ absl::Status perform_read(void* connection, const void* bytes) {
   static const auto real = of_the_library<decltype(perform_read)>(PERFORM_READ);
   absl::Status status = real(connection, bytes);
   if (!std::exchange(header_goes_on, false)) return status;
+  complain_of(file_of(connection));  // or it would be back at once, with another handshake
   return absl::ResourceExhaustedError("a header must end in its first frame");
 }
 

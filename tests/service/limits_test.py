@@ -177,6 +177,19 @@ class Memory(unittest.TestCase):
         while not client.hear():
             pass
 
+    def test_the_third_endless_header_bars_its_machine_from_grpc(self):
+        bystander = self.over_grpc()
+        for _ in range(3):
+            client = self.over_grpc()
+            self.hangs_up_on(client, frame(HEADERS, 0, 3, client.headers),
+                             frame(CONTINUATION, 0, 3))
+        self.member.wait_until_it_says("no new connection")
+        with self.assertRaises(ConnectionError):
+            self.over_grpc()
+        bystander.ask()
+        while not bystander.hear():
+            pass
+
     def test_the_third_endless_header_bars_its_machine_from_http(self):
         for _ in range(3):
             self.serves_within(24)
