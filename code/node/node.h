@@ -62,8 +62,8 @@ class Node : public Parts... {
   void step(const Event& event, Effects& effects) {
     happen(event, effects);
   }
-  template <std::same_as<Propose> Event>
-  RAFT_IN_ONE_PIECE void step(const Event& event, Effects& effects) {
+  template <std::same_as<Propose> Asked>
+  RAFT_IN_ONE_PIECE void step(const Asked& event, Effects& effects) {
     happen(event, effects);
   }
 
