@@ -33,6 +33,8 @@ using Parser = http::request_parser<http::basic_dynamic_body<beast::flat_buffer>
 
 // How long a client may go on after it was told that nobody listens any more.
 constexpr std::chrono::milliseconds parting = std::chrono::seconds(1);
+// And for how many bytes, unless they may be a body.
+constexpr std::uint64_t parting_bytes = 64 << 10;
 // How long it may take to agree on keys.
 constexpr std::chrono::milliseconds greeting = std::chrono::seconds(10);
 
@@ -201,7 +203,7 @@ class Connection final : public HttpAnswer, public std::enable_shared_from_this<
       return write_whole(413, "text/plain", "the request is too large\n");
     }
     if (error == http::error::header_limit) {
-      still_heard_ = std::uint64_t{8} * limits_.header_bytes;
+      still_heard_ = parting_bytes;
       return write_whole(431, "text/plain", "the header is too large\n");
     }
     static const auto& of_http = http::make_error_code(http::error::bad_method).category();
@@ -316,7 +318,7 @@ class Connection final : public HttpAnswer, public std::enable_shared_from_this<
   bool writes_ = false;        // now
   std::uint64_t request_ = 0;  // changes when one comes and when it is answered
   std::array<char, 4096> ignored_ = {};
-  std::uint64_t still_heard_ = 2 * limits_.body_bytes;  // bytes, after the last answer
+  std::uint64_t still_heard_ = std::max(parting_bytes, 2 * limits_.body_bytes);
 };
 
 }  // namespace
