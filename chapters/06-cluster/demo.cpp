@@ -22,7 +22,8 @@ bool has_leader(const Stage& stage) { return stage.leader().has_value(); }
 // own, so a write is accounted for if its entry stands in the log that all members executed.
 std::size_t lost_writes(const Stage& stage, ServerId member) {
   std::vector<std::string> executed;
-  for (const Entry& entry : stage.view(member).log->from(LogIndex{1})) {
+  const View view = stage.view(member);
+  for (const Entry& entry : view.log->from(LogIndex{1})) {
     executed.emplace_back(entry.command.bytes());
   }
   std::sort(executed.begin(), executed.end());

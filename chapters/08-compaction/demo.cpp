@@ -21,8 +21,8 @@ constexpr ServerId S1{1}, S3{3};
 // What a server has in its log, and what it has in its table, in bytes.
 std::uint64_t in_the_log(const Stage& stage, ServerId server) {
   std::uint64_t bytes = 0;
-  for (const Entry& entry : stage.view(server).log->entries())
-    bytes += entry.command.bytes().size();
+  const View view = stage.view(server);
+  for (const Entry& entry : view.log->entries()) bytes += entry.command.bytes().size();
   return bytes;
 }
 std::uint64_t in_the_table(const Stage& stage, ServerId server) {

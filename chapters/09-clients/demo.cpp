@@ -50,7 +50,8 @@ Count at_the_turnstile(bool sessions, std::uint64_t seed) {
   stage.run_for(30min);
   stage.stop_clients();
   stage.run_for(11s);
-  const auto& entries = stage.view(S1).log->entries();
+  const View view = stage.view(S1);
+  const auto& entries = view.log->entries();
   const auto adds = std::ranges::count_if(
       entries, [](const Entry& entry) { return entry.command.bytes().ends_with("add X 1"); });
   return {stage.history().size(), static_cast<std::size_t>(adds), stage.store(S1).get("X")};
