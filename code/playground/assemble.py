@@ -112,10 +112,12 @@ def recorded(raft, root, file):
     return forms
 
 
-def packed(module):
+def packed(module, publish):
     """The module as text that a page can hold: gzip, the same bytes at any time, in base64. Zopfli
-    writes the same format, a little smaller."""
-    if which("zopfli"):
+    writes the same format, a little smaller but much more slowly."""
+    if publish:
+        if not which("zopfli"):
+            sys.exit("assemble.py: --publish needs zopfli; install the zopfli package")
         squeezed = subprocess.check_output(["zopfli", "--i1", "-c", module])
     else:
         squeezed = gzip.compress(module.read_bytes(), 9, mtime=0)
@@ -132,13 +134,15 @@ def main():
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     for name in ("root", "module", "bundle", "raft", "output"):
         parser.add_argument(f"--{name}", required=True)
+    parser.add_argument("--publish", action="store_true",
+                        help="compress the module with zopfli instead of zlib: smaller, but slow")
     args = parser.parse_args()
     root, output = Path(args.root), Path(args.output)
     table = json.loads((HERE / "acting.json").read_text(encoding="utf-8"))
     presets = presets_of(root)
     props = {"acting": table, "pieces": pieces_of_source(root, table), "presets": presets,
              "bugs": bugs_of(root)}
-    module = packed(Path(args.module))
+    module = packed(Path(args.module), args.publish)
     script = (Path(args.bundle) / "page.js").read_text(encoding="utf-8")
     letters = (Path(args.bundle) / "letters.js").read_text(encoding="utf-8")
     style = (Path(args.bundle) / "page.css").read_text(encoding="utf-8")
