@@ -41,6 +41,7 @@ std::string ranges_of(ServerSet servers) {
 
 std::string returned(const trace::Returned& e) {
   const std::string who = "client " + std::to_string(e.client) + ": ";
+  if (e.outcome == trace::Outcome::refused) return who + "refused";
   if (e.outcome == trace::Outcome::unknown && e.result.empty()) return who + "no answer";
   return who + (e.result.empty() ? "done" : readable(e.result));
 }

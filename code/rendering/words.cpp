@@ -172,6 +172,9 @@ std::string returned_text(const trace::Returned& e, bool by_server) {
   const std::string client = "client " + std::to_string(e.client);
   const std::string result = e.result.empty() ? "" : ": " + readable(e.result);
   const std::string which = " (operation " + std::to_string(e.operation) + ")";
+  if (e.outcome == trace::Outcome::refused) {
+    return (by_server ? "rejects " + client : client + " is rejected") + which + result;
+  }
   if (e.outcome == trace::Outcome::unknown && e.result.empty()) {
     return (by_server ? "leaves " + client + " without an answer"
                       : client + " never gets an answer") +

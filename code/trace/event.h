@@ -177,7 +177,8 @@ struct Invoked {
   std::optional<ServerId> again = {};  ///< it has asked before, hears nothing, and asks this server
 };
 /// What a client came to know of its request. After `unknown` it may yet be executed, or never.
-enum class Outcome : std::uint8_t { ok, unknown };
+/// `refused` (rejected, never applied) occurs only in traces from the first release.
+enum class Outcome : std::uint8_t { ok, unknown, refused };
 /// The request ends for its client, with what the state machine answered.
 struct Returned {
   std::uint32_t client = 0;

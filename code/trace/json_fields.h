@@ -66,7 +66,7 @@ inline constexpr auto entry_kinds =
     std::to_array<std::string_view>({"command", "no_op", "configuration"});
 inline constexpr auto loss_reasons =
     std::to_array<std::string_view>({"lost", "cut", "receiver_down", "dropped"});
-inline constexpr auto outcomes = std::to_array<std::string_view>({"ok", "unknown"});
+inline constexpr auto outcomes = std::to_array<std::string_view>({"ok", "unknown", "refused"});
 inline constexpr auto read_policies =
     std::to_array<std::string_view>({"verified", "lease", "local"});
 

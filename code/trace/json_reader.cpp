@@ -331,6 +331,8 @@ class FileReader {
     reader("bug", bug);
     trace_.header.node.bug = bug.value_or("");
     if (reader.has("terms")) reader("terms", trace_.header.terms);
+    // The first release did not write that field; its nodes without terms were the naive ones.
+    if (trace_.header.node.name.starts_with("naive")) trace_.header.terms = false;
     reader("servers", trace_.header.servers);
     reader("seed", trace_.header.seed);
   }
