@@ -14,8 +14,14 @@
 
 namespace raft {
 
-/// A kind of message: its place in Message::Body.
-enum class MessageKind : std::uint8_t {};
+/// A kind of message: its place in Message::Body. Only Figure 2's four messages have enumerators;
+/// kind_of<M>() gives the value for any message.
+enum class MessageKind : std::uint8_t {
+  request_vote,
+  request_vote_reply,
+  append_entries,
+  append_entries_reply,
+};
 
 namespace message_kinds {
 

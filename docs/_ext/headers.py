@@ -2,23 +2,35 @@
 code/election, so that a new header is in the reference without anyone remembering to add it."""
 
 import re
+import sys
 from pathlib import Path
 
 from docutils import nodes
 
+sys.path.append(str(Path(__file__).resolve().parents[2] / "tests/house"))
+
+from include_graph import is_forwarding  # noqa: E402
+
 LINE = re.compile(r"^%headers (\w+)$", re.MULTILINE)
+
+
+def folders(reference):
+    """The folders of code/ that the pages in the directory `reference` show."""
+    return [folder for page in sorted(reference.glob("*.md"))
+            for folder in LINE.findall(page.read_text(encoding="utf-8"))]
 
 
 def sections(folder, names):
     """The Markdown for these headers of `folder`."""
-    return "\n\n".join(f"## {folder}/{name}\n\n```{{doxygenfile}} {folder}/{name}\n```"
-                       for name in names)
+    return "\n\n".join(f"## {folder}/{name}\n\n```{{doxygenfile}} {folder}/{name}\n"
+                       f":project: {folder}\n```" for name in names)
 
 
 def expand(text, code):
     """`text` with every `%headers` line expanded; `code` is where the folders are."""
     def headers(line):
-        return sections(line[1], sorted(path.name for path in (code / line[1]).glob("*.h")))
+        return sections(line[1], sorted(path.name for path in (code / line[1]).glob("*.h")
+                                        if not is_forwarding(path)))
 
     return LINE.sub(headers, text)
 
@@ -26,7 +38,7 @@ def expand(text, code):
 def on_source_read(app, docname, source):
     code = Path(app.confdir).parent / "code"
     for folder in LINE.findall(source[0]):
-        app.env.note_dependency(str(code / folder))
+        app.env.note_dependency(f"{app.config.breathe_projects[folder]}/index.xml")
     source[0] = expand(source[0], code)
 
 

@@ -13,6 +13,8 @@ import re
 import sys
 from pathlib import Path
 
+from include_graph import is_forwarding
+
 MODULES = ["core", "background", "node", "election", "replication", "safety", "membership",
            "compaction", "storage", "wire", "server", "clients", "availability", "store",
            "security"]
@@ -76,6 +78,8 @@ def main():
     bad = once = all_lines = 0
     for module in asked.module or MODULES:
         for file in sorted((asked.root / "code" / module).glob("*.*")):
+            if is_forwarding(file):
+                continue
             path = str(file.relative_to(asked.root))
             counts = found.get(path, {})
             lines = counting(file.read_text(encoding="utf-8"), MARKER)

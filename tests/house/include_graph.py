@@ -5,6 +5,9 @@ The chapters build on each other, and on nothing else. A folder may include itse
 that stand above it in this list, and no other. What stands above `text` is the libraries
 raft::core, raft::server and raft::store (code/CMakeLists.txt), which need the standard library and
 nothing else. One file of them touches the system: the one that performs disk operations.
+
+A forwarding header keeps an include path of an earlier release working. It may include any folder,
+and only other forwarding headers may include it.
 """
 
 import re
@@ -51,32 +54,44 @@ STANDARD_ONLY = ORDER[: ORDER.index("text")]
 TOUCHES_THE_SYSTEM = "code/storage/file_disk.cpp"
 SYSTEM = re.compile(r'^\s*#\s*include\s*<([^>]+)>', re.MULTILINE)
 INCLUDE = re.compile(r'^\s*#\s*include\s*"([^"]+)"', re.MULTILINE)
+FORWARDING = "/// Forwarding header:"
+
+
+def is_forwarding(file):
+    """Whether `file` is a forwarding header, which its opening comment declares."""
+    return (file.suffix == ".h" and file.is_file()
+            and f"/// @file\n{FORWARDING}" in file.read_text(encoding="utf-8"))
 
 
 def complaints(code):
     """A sentence for each include that goes the wrong way below the folder `code`."""
     found = []
     for folder in sorted(p for p in code.iterdir() if p.is_dir() and any(p.iterdir())):
+        if all(is_forwarding(file) for file in folder.iterdir()):
+            continue
         if folder.name not in ORDER:
             found.append(f"code/{folder.name} has no place in the list of {__file__}")
             continue
         allowed = ORDER[: ORDER.index(folder.name) + 1]
         for file in sorted(folder.rglob("*")):
-            if file.suffix in (".h", ".cpp"):
+            if file.suffix in (".h", ".cpp") and not is_forwarding(file):
                 name = f"code/{file.relative_to(code)}"
-                found += wrong_includes(file, name, allowed)
+                found += wrong_includes(code, file, name, allowed)
                 if folder.name in STANDARD_ONLY and name != TOUCHES_THE_SYSTEM:
                     found += foreign_includes(file, name)
     return found
 
 
-def wrong_includes(file, name, allowed):
+def wrong_includes(code, file, name, allowed):
     text = file.read_text(encoding="utf-8")
     for match in INCLUDE.finditer(text):
         line = text.count("\n", 0, match.start(1)) + 1
         target = match[1].split("/")[0]
         if "/" not in match[1] or target == "..":
             yield f'{name}:{line}: "{match[1]}" does not say its folder; write "folder/file.h"'
+        elif is_forwarding(code / match[1]):
+            yield (f'{name}:{line}: "{match[1]}" is a forwarding header; include the header that '
+                   f'it names')
         elif target not in allowed:
             yield (f'{name}:{line}: "{match[1]}" goes the wrong way: {allowed[-1]} may include '
                    f'only {", ".join(allowed)}')

@@ -1,0 +1,5 @@
+#pragma once
+/// @file
+/// Forwarding header: new code should include core/log.h.
+
+#include "core/log.h"

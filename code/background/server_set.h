@@ -1,0 +1,5 @@
+#pragma once
+/// @file
+/// Forwarding header: new code should include core/server_set.h.
+
+#include "core/server_set.h"

@@ -1,0 +1,5 @@
+#pragma once
+/// @file
+/// Forwarding header: new code should include text/counted.h.
+
+#include "text/counted.h"

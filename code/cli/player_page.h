@@ -1,0 +1,5 @@
+#pragma once
+/// @file
+/// Forwarding header: new code should include cli/files/player_page.h.
+
+#include "cli/files/player_page.h"

@@ -1,0 +1,5 @@
+#pragma once
+/// @file
+/// Forwarding header: new code should include cli/console/shell_word.h.
+
+#include "cli/console/shell_word.h"

@@ -1,0 +1,5 @@
+#pragma once
+/// @file
+/// Forwarding header: new code should include clients/history.h.
+
+#include "clients/history.h"

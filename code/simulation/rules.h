@@ -1,0 +1,5 @@
+#pragma once
+/// @file
+/// Forwarding header: new code should include invariants/rules.h.
+
+#include "invariants/rules.h"

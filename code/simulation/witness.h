@@ -1,0 +1,11 @@
+#pragma once
+/// @file
+/// Forwarding header: new code should include invariants/observer.h.
+
+#include "invariants/observer.h"
+
+namespace raft {
+
+using Witness = Observer;
+
+}  // namespace raft

@@ -1,0 +1,5 @@
+#pragma once
+/// @file
+/// Forwarding header: new code should include trace/event.h.
+
+#include "trace/event.h"

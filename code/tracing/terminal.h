@@ -1,0 +1,5 @@
+#pragma once
+/// @file
+/// Forwarding header: new code should include rendering/terminal.h.
+
+#include "rendering/terminal.h"

@@ -1,0 +1,5 @@
+#pragma once
+/// @file
+/// Forwarding header: new code should include text/utf8.h.
+
+#include "text/utf8.h"

@@ -1,0 +1,6 @@
+#pragma once
+/// @file
+/// Forwarding header: new code should include bugs/log_matching.h.
+
+#include "bugs/log_matching.h"
+#include "node/node.h"

@@ -1,0 +1,6 @@
+#pragma once
+/// @file
+/// Forwarding header: new code should include bugs/membership.h.
+
+#include "bugs/membership.h"
+#include "node/node.h"

@@ -1,0 +1,6 @@
+#pragma once
+/// @file
+/// Forwarding header: new code should include bugs/votes.h.
+
+#include "bugs/votes.h"
+#include "node/node.h"
