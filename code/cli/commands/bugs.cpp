@@ -98,6 +98,7 @@ constexpr const char* bugs_examples = R"(Examples:
 void add_bugs(CLI::App& app, Chosen& chosen) {
   const auto options = std::make_shared<BugsOptions>();
   CLI::App& command = *app.add_subcommand("bugs", "Show the known bugs");
+  command.alias("zoo");  // its name in the first release
   command.footer(bugs_examples);
   command.add_option("BUG", options->bug, "Tell all of this one");
   choose(command, chosen, options, bugs_command);
