@@ -77,6 +77,11 @@ target_link_libraries(raft-bugs PUBLIC raft-simulation)
 optimise(-O1 raft-bugs)
 set_target_properties(raft-bugs PROPERTIES UNITY_BUILD_BATCH_SIZE 6)
 
+# Target names of the first release.
+add_library(raft-library ALIAS raft-tools)
+add_library(raft-campaign ALIAS raft-tools)
+add_library(raft-zoo ALIAS raft-bugs)
+
 if(NOT PROJECT_IS_TOP_LEVEL)
   set_target_properties(raft-simulation raft-tools raft-bugs PROPERTIES EXCLUDE_FROM_ALL ON)
   return()

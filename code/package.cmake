@@ -8,6 +8,9 @@ set(PACKAGE ${CMAKE_INSTALL_LIBDIR}/cmake/raft)
 # names the others as their users do: "raft/core/log.h".
 foreach(name core server store simulation bugs tools)
   get_target_property(folders raft-${name} RAFT_FOLDERS)
+  if(name STREQUAL "core")
+    list(APPEND folders cluster tracing zoo) # these contain only forwarding headers
+  endif()
   foreach(folder ${folders})
     install(CODE "
       file(GLOB headers RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
