@@ -46,6 +46,10 @@ class Invariants {
   /// what became of it without a word; otherwise that is seen after a later step.
   std::optional<Violation> check(const StateSummary& after, std::span<const Occurrence> happened,
                                  const Log* log);
+  /// The same for a server that has not stepped since, given its view.
+  std::optional<Violation> check(const View& now, std::span<const Occurrence> happened) {
+    return check(summary_of(now), happened, now.log);
+  }
 
   /// After a server has started again: it has lost all but what its disk held, which is no
   /// violation in itself; what it does with it may be one. O(length of the log).

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "playground/catalogue_state.h"
 #include "playground/rehearsal.h"
 
 namespace raft {

@@ -49,6 +49,7 @@ class ScenarioRun {
   const Statement* upcoming() const;
   const Scenario& scenario() const { return scenario_; }
   const Stage& stage() const { return session_.stage(); }
+  const Director& director() const { return session_.director(); }
   /// What was performed so far: for who wants to go on where the scenario ends.
   Session session() && { return std::move(session_); }
 

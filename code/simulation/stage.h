@@ -57,6 +57,7 @@ struct StageSetup {
   bool record = true;                          ///< write the trace
   bool tally = true;                           ///< keep count of what is sent
   bool check_invariants = true;                ///< check the invariants after every step
+  bool judge = true;                           ///< its earlier name; false in either turns it off
   InvariantSet watched = InvariantSet::all();  ///< those that end the run when broken
   LivenessDemands demanded = {};               ///< these end the run, too, when they are not met
 };
@@ -217,6 +218,12 @@ class Stage {
   /// Up to where the store has executed the log. The node counts that as soon as it asks for it;
   /// the store has it when the disk is done.
   LogIndex applied(ServerId server) const { return at(server).driver->applied(); }
+  /// What a restart would load now. The disk must not be corrupt; see Driver::on_disk().
+  Saved disk(ServerId server) const {
+    const auto saved = driver(server).on_disk();
+    ensure(saved.has_value(), "a disk that can be read");
+    return *saved;
+  }
   /// The server itself, with its node and its disk.
   const Driver& driver(ServerId server) const { return *at(server).driver; }
   const Setup& setup_of(ServerId server) const { return at(server).setup; }
