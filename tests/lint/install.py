@@ -1,0 +1,47 @@
+"""Installs the linters and type checkers that are missing."""
+
+import json
+import os
+import shutil
+import sys
+from importlib.util import find_spec
+from pathlib import Path
+
+from commands import LintError, output, run
+
+HERE = Path(__file__).resolve().parent
+NODE_MODULES = HERE / "node_modules"
+
+# Debian packages, each with the command or Python module that it provides.
+COMMANDS = {"git": "git", "clang-format-19": "clang-format-19", "clang-tidy-19": "clang-tidy-19",
+            "shellcheck": "shellcheck", "nodejs": "node", "npm": "npm"}
+MODULES = {"python3-flake8": "flake8", "python3-mypy": "mypy"}
+
+
+def install_debian_packages() -> None:
+    missing = [package for package, command in COMMANDS.items() if not shutil.which(command)]
+    missing += [package for package, module in MODULES.items() if not find_spec(module)]
+    if not missing:
+        return
+    sudo = [] if os.geteuid() == 0 else ["sudo"]
+    install = ["install", "-y", "--no-install-recommends", *missing]
+    if not all(shutil.which(command) for command in [*sudo, "apt-get"]) or (
+            sudo and not sys.stdin.isatty() and run(["sudo", "-n", "true"], HERE).returncode != 0):
+        raise LintError("Required tools are missing. On Debian, run this as root:\n"
+                        f"  apt-get {' '.join(install)}")
+    print("Installing Debian packages:", *missing, flush=True)
+    apt_get = [*sudo, "env", "DEBIAN_FRONTEND=noninteractive",
+               "apt-get", "-o", "DPkg::Lock::Timeout=600"]
+    output([*apt_get, "update"], HERE)
+    output([*apt_get, *install], HERE)
+
+
+def install_npm_packages() -> None:
+    lock = (HERE / "package-lock.json").read_bytes()
+    installed = NODE_MODULES / ".installed-lock.json"
+    if installed.is_file() and installed.read_bytes() == lock:
+        return
+    packages = json.loads(lock)["packages"][""]["devDependencies"]
+    print(f"Installing npm packages in {NODE_MODULES}:", *packages, flush=True)
+    output(["npm", "ci", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund"], HERE)
+    installed.write_bytes(lock)

@@ -1,0 +1,217 @@
+"""Shows that each check can fail, and which files are exempt, in small temporary repositories."""
+
+import contextlib
+import io
+import json
+import os
+import re
+import tempfile
+import unittest
+from pathlib import Path
+from unittest import mock
+
+import lint
+from commands import LintError, output
+from new_files import new_files
+
+UNTIDY = "inline int* null() { return 0; }\n"
+UNTYPED_PYTHON = "def twice(x):\n    return 2 * x\n"
+MISTYPED_JS = "/** @type {number} */\nexport const count = 'one';\n"
+
+# Each file breaks the rules of exactly one tool.
+BAD = {
+    "code/spacing.cpp": ("clang-format", "int   one() { return 1; }\n"),
+    "code/null.cpp": ("clang-tidy", UNTIDY),
+    "code/null.h": ("clang-tidy", UNTIDY),
+    "code/dangling.h": ("clang-tidy", '#include "absent.h"\n'),
+    "tests/null_test.cpp": ("clang-tidy", UNTIDY),
+    "tools/unused.py": ("flake8", "import os\n"),
+    "tools/script": ("flake8", "#!/usr/bin/python3\nimport os\n"),
+    "tests/unused.py": ("flake8", "import os\n"),
+    "tools/unquoted.sh": ("shellcheck", "#!/bin/sh\nls $1\n"),
+    "tests/unquoted": ("shellcheck", "#!/usr/bin/env bash\nls $1\n"),
+    "code/unused.js": ("eslint", "const unused = 1;\n"),
+    "tests/unused.test.mjs": ("eslint", "const unused = 1;\n"),
+    "tools/untyped.py": ("mypy", UNTYPED_PYTHON),
+    "tests/runner/untyped.py": ("mypy", UNTYPED_PYTHON),
+    "code/mistyped.js": ("tsc", MISTYPED_JS),
+}
+# These break the rules too, but exist at the baseline.
+OLD = {
+    "code/old.h": "#pragma once\ninline int*   null() { return 0; }\n"
+                  "inline int first(int* numbers) { return *numbers; }\n",
+    "tools/old.py": "import os\n" + UNTYPED_PYTHON,
+    "tools/old.sh": "ls $1\n",
+    "code/old.js": MISTYPED_JS + "const unused = 1;\n",
+}
+# These use the old files, whose findings must not be reported.
+CLEAN = {
+    "code/clean.cpp": '#include "old.h"\n\nint answer() { return ANSWER + first(nullptr); }\n',
+    "code/forwarding.h": '#pragma once\n#include "old.h"\n',
+    "tests/old.h": '#pragma once\n#include "raft/old.h"\n',
+    "tools/clean.py": "import old\n\nFOUR: int = old.twice(2)\n",
+    "tools/clean.sh": "#!/bin/sh\n. ./old.sh\n",
+    "code/clean.js": "import { count } from './old.js';\n\nexport const next = count + 1;\n",
+    "tests/untyped.py": UNTYPED_PYTHON,
+    "tests/runner/untyped_test.py": UNTYPED_PYTHON,
+    "tests/mistyped.test.mjs": MISTYPED_JS,
+}
+TOOLS = {tool for tool, _ in BAD.values()}
+
+
+def numbered(word, start=0):
+    return "".join(f"// {word} {number}\n" for number in range(start, start + 20))
+
+
+class RepositoryTest(unittest.TestCase):
+    def setUp(self):
+        # Inside a Git hook, these variables would point the commands below at the real repository.
+        environment = {key: value for key, value in os.environ.items() if key[:4] != "GIT_"}
+        environment["GIT_CONFIG_GLOBAL"] = os.devnull
+        self.enterContext(mock.patch.dict(os.environ, environment, clear=True))
+        self.scratch = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
+        self.root = self.scratch / "a repository"
+        self.write({**OLD, ".gitignore": "/build/\n", "a.h": numbered("apple")})
+        self.git("init")
+        self.baseline = self.commit()
+
+    def git(self, *arguments):
+        return output(["git", "-c", "user.name=test", "-c", "user.email=test@example.invalid",
+                       *arguments], self.root).strip()
+
+    def commit(self):
+        self.git("add", "--all")
+        self.git("commit", "--message", "Change files")
+        return self.git("rev-parse", "--short", "HEAD")
+
+    def write(self, files):
+        """Writes the files, and deletes those whose content is None."""
+        for name, text in files.items():
+            (self.root / name).parent.mkdir(parents=True, exist_ok=True)
+            if text is None:
+                (self.root / name).unlink()
+            else:
+                (self.root / name).write_text(text, encoding="utf-8")
+
+
+class Checks(RepositoryTest):
+    def setUp(self):
+        super().setUp()
+        unity = "build/Unity/unity_0_cxx.cxx"
+        command = f"g++ -DANSWER=42 -Wno-restrict -Werror -std=c++23 -include pch.hxx -c {unity}"
+        self.write({unity: f'#include "{self.root}/code/clean.cpp"\n',
+                    "build/compile_commands.json": json.dumps(
+                        [{"directory": str(self.root), "file": unity, "command": command}])})
+
+    def lint(self, names):
+        printed = io.StringIO()
+        with contextlib.redirect_stdout(printed), contextlib.redirect_stderr(printed):
+            try:
+                status = lint.main([str(self.root / name) for name in names], self.root,
+                                   self.baseline, [])
+            except SystemExit as usage_error:
+                status = usage_error.code
+        return status, printed.getvalue()
+
+    def test_each_tool_rejects_its_bad_files(self):
+        self.write({name: text for name, (_, text) in BAD.items()})
+        status, printed = self.lint(BAD)
+        self.assertEqual(status, 1, printed)
+        parts = re.split(r"^(\S+): FAILED.*$", printed, flags=re.MULTILINE)
+        findings = dict(zip(parts[1::2], parts[0::2]))
+        self.assertEqual(set(findings), TOOLS, printed)
+        for name, (tool, _) in BAD.items():
+            self.assertEqual([key for key, text in findings.items() if name in text], [tool], name)
+
+    def test_clean_files_old_files_and_untyped_tests_pass(self):
+        self.write({**CLEAN, "tools/not_requested.py": "import os\n"})
+        status, printed = self.lint([*CLEAN, *OLD])
+        self.assertEqual(status, 0, printed)
+        self.assertEqual(set(re.findall(r"^(\S+): passed", printed, re.MULTILINE)), TOOLS)
+
+    def test_a_missing_tool_fails(self):
+        with mock.patch.dict(os.environ, PATH=str(self.scratch)):
+            status, printed = self.lint(OLD)
+        self.assertEqual(status, 1)
+        self.assertRegex(printed, "apt-get install .*clang-tidy-19")
+
+    def test_a_missing_compilation_database_fails(self):
+        self.write({**CLEAN, "build/compile_commands.json": None})
+        status, printed = self.lint(["code/clean.cpp"])
+        self.assertEqual(status, 1)
+        self.assertIn("cmake --preset release", printed)
+
+    def test_a_missing_file_is_a_usage_error(self):
+        self.assertEqual(self.lint(["absent.py"])[0], 2)
+
+
+class Exemptions(RepositoryTest):
+    def assert_new_after(self, changes, expected):
+        """Commits each change. The result must be the same before and after the last commit."""
+        for change in changes[:-1]:
+            self.write(change)
+            self.commit()
+        self.write(changes[-1])
+        status = self.git("status", "--porcelain")
+        self.assertEqual(new_files(self.root, self.baseline, [self.baseline]), expected)
+        self.assertEqual(self.git("status", "--porcelain"), status)
+        self.commit()
+        self.assertEqual(new_files(self.root, self.baseline, [self.baseline]), expected)
+
+    def test_an_added_file_is_new_unless_ignored(self):
+        self.assert_new_after([{"b.h": numbered("pear"), "build/c.h": numbered("plum")}], ["b.h"])
+
+    def test_a_file_rewritten_in_place_is_exempt(self):
+        self.assert_new_after([{"a.h": numbered("pear")}], [])
+
+    def test_a_moved_and_edited_file_is_exempt(self):
+        self.assert_new_after([{"a.h": None, "b.h": numbered("apple", 3)}], [])
+
+    def test_a_moved_file_stays_exempt_when_rewritten_later(self):
+        self.assert_new_after(
+            [{"a.h": None, "b.h": numbered("apple")}, {"b.h": numbered("pear")}], [])
+
+    def test_a_moved_new_file_stays_new(self):
+        self.assert_new_after(
+            [{"b.h": numbered("pear")}, {"b.h": None, "c.h": numbered("pear")}], ["c.h"])
+
+    def test_a_forwarding_header_is_new_and_the_moved_file_is_exempt(self):
+        self.assert_new_after([{"a.h": '#include "b.h"\n', "b.h": numbered("apple", 3)}], ["a.h"])
+
+    def test_a_move_may_take_two_commits(self):
+        self.assert_new_after([{"b.h": numbered("apple")}, {"a.h": '#include "b.h"\n'}], ["a.h"])
+
+    def test_a_copy_is_new(self):
+        self.assert_new_after([{"a.h": numbered("apple", 1), "b.h": numbered("apple")}], ["b.h"])
+
+    def test_a_file_that_reuses_a_deleted_name_is_new(self):
+        self.assert_new_after([{"a.h": None}, {"a.h": numbered("pear")}], ["a.h"])
+
+    def test_a_restored_file_is_exempt(self):
+        self.assert_new_after([{"a.h": None}, {"a.h": numbered("apple")}], [])
+
+    def test_a_fixture_is_exempt_only_if_verbatim_and_in_its_release_folder(self):
+        folder = f"tests/compat/{self.baseline}"
+        self.assert_new_after(
+            [{f"{folder}/frozen.h": numbered("apple"), f"{folder}/edited.h": numbered("apple", 1),
+              "tests/compat/misplaced.h": numbered("apple")}],
+            [f"{folder}/edited.h", "tests/compat/misplaced.h"])
+
+    def test_a_fixture_does_not_take_the_exemption_from_its_original(self):
+        self.assert_new_after(
+            [{f"tests/compat/{self.baseline}/a.h": numbered("apple"), "a.h": numbered("pear")}], [])
+
+    def test_a_shallow_clone_fails_with_the_remedy(self):
+        self.write({"b.h": ""})
+        self.commit()
+        self.git("clone", "--depth=1", self.root.as_uri(), self.scratch / "shallow")
+        with self.assertRaisesRegex(LintError, "git fetch --unshallow"):
+            new_files(self.scratch / "shallow", self.baseline, [])
+
+    def test_a_source_archive_fails_with_the_remedy(self):
+        with self.assertRaisesRegex(LintError, "Run it in a clone"):
+            new_files(self.scratch, self.baseline, [])
+
+
+if __name__ == "__main__":
+    unittest.main()
