@@ -24,8 +24,14 @@ set_tests_properties(bench.messages_and_allocations PROPERTIES LABELS counts TIM
 
 # The ceilings for instructions are those of one compiler on one processor.
 find_program(VALGRIND valgrind)
-if(VALGRIND AND CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU"
-   AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
-  add_test(NAME bench.instructions COMMAND ${CHECK_COUNTS} --instructions)
+if(CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
+  set(reason "")
+  if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+    set(reason "the instruction ceilings are for x86-64")
+  elseif(NOT VALGRIND)
+    set(reason "valgrind is not installed")
+  endif()
+  add_test_unless("${reason}" bench.instructions ${CHECK_COUNTS} --instructions)
   set_tests_properties(bench.instructions PROPERTIES LABELS counts TIMEOUT 120)
 endif()

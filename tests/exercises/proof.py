@@ -5,6 +5,8 @@ its solution passes.
     /usr/bin/python3 tests/exercises/proof.py 2.2      one exercise
     /usr/bin/python3 tests/exercises/proof.py --all    every exercise
     /usr/bin/python3 tests/exercises/proof.py --pages  only what needs no program: the files
+
+After an exercise's number, --starter checks only its starter and --solution everything else.
 """
 
 import re
@@ -109,8 +111,8 @@ def wrong_with(exercise, solution, question, answer):
     return " ".join(found[0]["under"]) if found else f"there is no question '{question}'"
 
 
-def verdict_complaints(exercise):
-    """Whether the starter fails as intended, and the solution passes."""
+def starter_complaints(exercise):
+    """Whether the starter fails as intended."""
     begun = verdict.verdict(exercise, exercise.starter)
     if begun.solved:
         yield "is solved before it has begun: the starter passes"
@@ -118,6 +120,10 @@ def verdict_complaints(exercise):
         yield "does not say in exercise.toml how the starter fails (fails = ...)"
     elif exercise.fails not in " ".join(begun.says.split()):
         yield f"fails, but not with '{exercise.fails}':\n{begun.says}"
+
+
+def solution_complaints(exercise):
+    """Whether the solution passes."""
     ended = verdict.verdict(exercise, exercise.solution)
     if not ended.solved:
         yield f"has a solution that fails:\n{ended.says}"
@@ -189,11 +195,16 @@ def main():
     clauses = known_clauses()
     gaps = list(map_complaints(exercises, clauses)) if word in ("--all", "--pages") else []
     print("".join(gap + "\n" for gap in gaps), end="")
+    proofs = []
+    if "--starter" not in sys.argv:
+        proofs += [truth_complaints, answer_complaints, solution_complaints]
+    if "--solution" not in sys.argv:
+        proofs += [starter_complaints]
     bad = 0
     for exercise in exercises:
         complaints = list(file_complaints(exercise, clauses))
         if word != "--pages" and not complaints:
-            for proof in (truth_complaints, answer_complaints, verdict_complaints):
+            for proof in proofs:
                 complaints += proof(exercise)
         for complaint in complaints:
             print(f"{exercise.number} {exercise.title}: {complaint}")

@@ -69,7 +69,10 @@ fuzz() {
   longest=$2
   shift 2
   log=$build/$target.log
-  [ -x "$source/build/asan/bin/fuzz-$target" ] || return 0  # the service's packages are missing
+  if [ ! -x "$source/build/asan/bin/fuzz-$target" ]; then
+    echo "skipped: fuzz-$target is not built (./learn doctor lists the packages that raftd needs)"
+    return 0
+  fi
   if "$source/build/asan/bin/fuzz-$target" -max_total_time="$seconds" -max_len="$longest" -timeout=10 \
     -verbosity=0 -print_final_stats=1 -artifact_prefix="$build/findings/$target-" "$@" \
     "$build/corpus-$target" >"$log" 2>&1; then

@@ -15,8 +15,10 @@ house_test(style style.py ${PROJECT_SOURCE_DIR})
 house_test(named_encodings named_encodings.py ${PROJECT_SOURCE_DIR})
 house_test(chapters chapters.py ${PROJECT_SOURCE_DIR})
 house_test(checks_themselves house_test.py)
-house_test(learn learn_test.py)
-house_test(odd_folder odd_folder_test.py)
+house_test(learn learn_test.py -v)
+house_test(odd_folder odd_folder_test.py -v)
+house_test(tiers ../runner/tiers_test.py)
+house_test(test_runner ../runner/run_tests_test.py)
 house_test(book_directives book_directives_test.py)
 house_test(pictures pictures_test.py)
 house_test(clauses clauses.py ${PROJECT_SOURCE_DIR})
@@ -30,9 +32,12 @@ add_test(NAME house.commands_in_the_book
 
 # Spelling, where codespell is installed: words that are nearly always typing errors.
 find_program(CODESPELL codespell)
-if(CODESPELL)
-  add_test(NAME house.spelling
-    COMMAND ${CODESPELL} --ignore-words ${CMAKE_CURRENT_SOURCE_DIR}/words.txt
-            README.md chapters docs exercises diagrams learn
-    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
+set(reason "")
+if(NOT CODESPELL)
+  set(reason "codespell is not installed")
 endif()
+add_test_unless("${reason}" house.spelling
+  ${CODESPELL} --ignore-words ${CMAKE_CURRENT_SOURCE_DIR}/words.txt
+  README.md chapters docs exercises diagrams learn)
+set_tests_properties(house.spelling PROPERTIES WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})

@@ -25,20 +25,44 @@ TOOLS = {
     "cmake": """
         case "$*" in
           --version) echo "cmake version 3.25.1" ;;
-          "--preset release") mkdir -p build/bin; : >build/build.ninja ;;
+          "--preset release") mkdir -p build/bin; : >build/build.ninja
+             echo "CMAKE_HOME_DIRECTORY:INTERNAL=$PWD" >build/CMakeCache.txt ;;
           "--preset coverage") mkdir -p build/bin build/coverage; : >build/coverage/build.ninja ;;
           *) cp raft-for-tests build/bin/raft
              [ ! -e broken ] || { printf "log.h:7: error: \\033[31moh\\n"; exit 1; }
              [ ! -e slow ] || { echo $$ >slow; sleep 60; }
              [ ! -e steps ] || { echo "[1/5] step"; sleep 60; } ;;
         esac""",
-    "ctest": 'echo "75% tests passed, 1 tests failed out of 4"; exit 8',
+    "apt-cache": 'grep -qxsF "$2" not-in-this-release || echo "  Candidate: 1.0"',
+    "ninja": 'echo "book: phony"',
     "g++": '[ "$1" = -dumpfullversion ] || [ ! -e bare ] || exit 1; echo 12.2.0',
-    "apt-get": "exit 0",
-    "dpkg": "exit 0",
+    "apt-get": '[ ! -e offline ]',
+    "dpkg": '[ "$1" != -x ] || { mkdir -p "$3/usr/bin"; cp tools/sudo "$3/usr/bin/etcd"; }',
     "sudo": 'exec "$@"',
     "dpkg-query": '[ ! -e bare ] || exit 1; for p; do echo "$p installed"; done',
 }
+
+AREAS = """
+[default]
+description = "the quick tests"
+documents = ["book"]
+command = ["sh", "-c", "echo 'skipped: no disk'"]
+
+[unbuilt]
+description = "its build can fail"
+targets = ["book"]
+command = ["touch", "unbuilt-ran"]
+
+[failing]
+description = "always fails"
+command = ["false"]
+
+[pages]
+description = "needs a browser and etcd"
+ci = true
+needs = ["browser", "etcd", "service"]
+command = ["true"]
+"""
 
 
 class SmallHouse(unittest.TestCase):
@@ -47,6 +71,8 @@ class SmallHouse(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.root = Path(folder.name).resolve()
         shutil.copy(LEARN, self.root / "learn")
+        shutil.copytree(LEARN.parent / "tests/runner", self.root / "tests/runner")
+        (self.root / "tests/runner/tiers.toml").write_text(AREAS, encoding="utf-8")
         for chapter in ("02-election", "06-cluster"):
             (self.root / "chapters" / chapter).mkdir(parents=True)
             (self.root / "chapters" / chapter / "demo.cpp").touch()
@@ -221,31 +247,93 @@ class SmallHouse(unittest.TestCase):
         self.assertIn("log.h:7: error: [31moh", done.stderr)
         self.assertIn("All of it: build/logs/build.log", done.stderr)
 
-    def test_the_last_line_of_test_counts_tests_and_the_book(self):
+    def test_packages_are_named_before_they_are_installed(self):
+        (self.root / "bare").touch()
+        self.assertRegex(self.learn("demo").stdout, r"(?s)apt-get:\n  libfmt-dev .*installing \d")
+
+    def test_an_optional_package_that_this_release_lacks_is_left_out_and_asked_for_once(self):
+        self.uninstall("python3-etcd3", "protobuf-compiler-grpc")
+        (self.root / "not-in-this-release").write_text("python3-etcd3\n", encoding="utf-8")
+        done = self.learn("test", "pages")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("python3-etcd3 is optional and not available", done.stdout)
+        self.assertIn("--no-install-recommends protobuf-compiler-grpc\n", self.calls())
+        self.assertNotIn("python3-etcd3", self.learn("test", "pages").stdout)
+
+    def test_a_failed_installation_stops_only_a_command_that_needs_the_package(self):
+        (self.root / "offline").touch()
+        self.uninstall("chromium")
+        self.assertEqual(self.learn("test", "pages").returncode, 0)
+        self.assertEqual(self.learn("book", "pdf").returncode, 1)
+        self.assertNotIn("book-single", self.calls())
+
+    def test_the_pdf_installs_chromium(self):
+        self.uninstall("chromium")
+        self.script(self.root / "tools/chromium", "mkdir build/book; echo >build/book/book.new.pdf")
+        self.assertEqual(self.learn("book", "pdf").returncode, 0)
+        self.assertIn("--no-install-recommends chromium\n", self.calls())
+
+    def test_the_service_benchmark_installs_what_its_targets_need_and_configures_again(self):
+        self.learn("demo")
+        (self.root / "calls").unlink()
+        self.uninstall("libgmock-dev", "libnghttp2-dev")
+        self.learn("bench", "service")
+        self.assertRegex(self.calls(), r"(?s)recommends libgmock-dev libnghttp2-dev\n"
+                                       r".*cmake --preset release\n.*--target raftd service-load")
+
+    # ---- tests
+
+    def test_the_last_line_of_test_counts_skips_separately(self):
         done = self.learn("test")
-        self.assertEqual(done.stdout.splitlines()[-1], "5 passed, 1 failed")
+        self.assertEqual(done.stdout.splitlines()[-1], "1 passed, 0 failed, 1 skipped")
+        self.assertIn("default: no disk", done.stdout)
+        self.assertEqual(done.returncode, 0)
+
+    def test_a_failure_does_not_stop_the_next_area(self):
+        done = self.learn("test", "failing", "pages")
+        self.assertEqual(done.stdout.splitlines()[-1], "1 passed, 1 failed, 0 skipped")
         self.assertEqual(done.returncode, 1)
 
-    def house_with_pages(self):
-        (self.root / "tests/browser").mkdir(parents=True)
-        (self.root / "tests/browser/package.json").write_text("{}", encoding="utf-8")
-        for tool in ("chromium", "node"):
-            self.script(self.root / "tools" / tool, "exit 0")
+    def test_an_area_whose_build_fails_does_not_run_its_old_programs(self):
+        (self.root / "broken").touch()
+        done = self.learn("test", "unbuilt", "pages")
+        self.assertEqual(done.stdout.splitlines()[-1], "1 passed, 2 failed, 0 skipped")
+        self.assertIn("log.h:7: error: [31moh", done.stdout)
+        self.assertFalse((self.root / "unbuilt-ran").exists())
+
+    def test_help_and_an_unknown_area_list_the_areas(self):
+        self.assertRegex(self.learn("test", "--help").stdout, "failing +always fails")
+        done = self.learn("test", "--all", "page")
+        self.assertEqual(done.returncode, 2)
+        self.assertRegex(done.stderr, "(?s)no test area 'page'.*failing +always fails")
+        self.assertEqual(self.calls(), "")
 
     def test_test_fetches_what_drives_the_browser(self):
-        self.house_with_pages()
-        driver = self.root / "tests/browser/node_modules/playwright-core"
-        note = f'echo "npm $*" >>"{self.root}/calls"'
-        self.script(self.root / "tools/npm", f"{note}; mkdir -p {driver}")
-        self.assertNotIn("not tested", self.learn("test").stdout)
+        (self.root / "tests/browser").mkdir()
+        (self.root / "tests/browser/package-lock.json").touch()
+        self.script(self.root / "tools/npm", f'echo "npm $*" >>"{self.root}/calls"')
+        self.learn("test", "pages")
         self.assertIn("npm ci --prefix tests/browser", self.calls())
 
-    def test_test_says_when_the_pages_are_not_tested(self):
-        self.house_with_pages()
-        self.script(self.root / "tools/npm", "exit 1")
-        done = self.learn("test")
-        self.assertIn("the pages are not tested in a browser", done.stdout)
-        self.assertEqual(done.stdout.splitlines()[-1], "5 passed, 1 failed")
+    def test_etcd_is_unpacked_once_and_never_installed(self):
+        learn = self.root / "learn"  # as on a machine without etcd on its PATH
+        learn.write_text(learn.read_text(encoding="utf-8").replace("has etcd ", "false "),
+                         encoding="utf-8")
+        for _ in range(2):
+            self.learn("test", "pages")
+        self.assertEqual(re.findall("apt-get.*etcd.*", self.calls()),
+                         ["apt-get download etcd-server"])
+        self.assertTrue((self.root / "build/tools/etcd").is_file())
+
+    def test_ci_runs_its_areas_after_a_failure_and_fails_on_a_skip(self):
+        shutil.copytree(LEARN.parent / ".ci", self.root / ".ci")
+        table = self.root / "tests/runner/tiers.toml"
+        for script, total, code in (("echo 'skipped: no disk'", "2 passed, 0 failed, 1 skipped", 1),
+                                    ("false", "2 passed, 1 failed, 0 skipped", 1),
+                                    ("true", "3 passed, 0 failed, 0 skipped", 0)):
+            table.write_text(AREAS.replace("echo 'skipped: no disk'", script), encoding="utf-8")
+            done = self.learn(typed=".ci/run")
+            self.assertEqual((done.stdout.splitlines()[-1], done.returncode), (total, code))
 
     def coverage_scripts(self, run):
         self.script(self.root / "tests/coverage/run.py", run)
@@ -303,8 +391,7 @@ class SmallHouse(unittest.TestCase):
         self.assertEqual(self.calls(), calls)
 
     def test_surplus_words_are_refused(self):
-        for words in ("doctor now", "clean all", "test --all now", "book --open now",
-                      "play --serve 8000 now"):
+        for words in ("doctor now", "clean all", "book --open now", "play --serve 8000 now"):
             done = self.learn(*words.split())
             self.assertEqual(done.returncode, 2, words)
             self.assertIn("is one word too many", done.stderr)
@@ -339,6 +426,14 @@ class SmallHouse(unittest.TestCase):
         text = learn.read_text(encoding="utf-8")
         learn.write_text(text.replace(f"{package}:", f"{package}:not-to-be-found-"),
                          encoding="utf-8")
+
+    def uninstall(self, *packages):
+        """Makes these the only packages that are missing."""
+        for package in packages:
+            self.lacks(package)
+        hidden = " ".join(f"-e '^{package} '" for package in packages)
+        self.script(self.root / "tools/dpkg-query",
+                    f'for p; do echo "$p installed"; done | grep -v {hidden}')
 
     def nobody(self):
         """How a process is started by somebody to whom nothing here belongs."""

@@ -2,4 +2,5 @@
 # mutants there are, and that they do what they say.
 find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
 find_program(PYTHON python3 REQUIRED)
-add_test(NAME mutation.run_itself COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/mutation_test.py)
+add_test(NAME mutation.run_itself
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/mutation_test.py -v)

@@ -78,13 +78,15 @@ describe('The module and the program', () => {
     }
   });
 
-  const every = process.env.RAFT_EVERY_NODE === 'true';
-  it('run every scenario alike on every node and without each rule', { skip: !every }, () => {
-    for (const type of types()) {
-      for (const scenario of scenarios) compare(scenario, type);
-    }
-    console.log(`${types().length * scenarios.length} runs compared`);
-  });
+  // This takes minutes, so only `./learn test playground` asks for it.
+  if (process.env.RAFT_EVERY_NODE === 'true') {
+    it('run every scenario alike on every node and without each rule', () => {
+      for (const type of types()) {
+        for (const scenario of scenarios) compare(scenario, type);
+      }
+      console.log(`${types().length * scenarios.length} runs compared`);
+    });
+  }
 
   it('find the same mistakes and say them in the same words', () => {
     for (const text of [

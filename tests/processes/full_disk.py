@@ -30,7 +30,7 @@ def small_disk():
             ["unshare", "--map-root-user", "--mount", "sh", "-c", script, place],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE) as holder:
         if not holder.stdout.readline():
-            print("this system lets nobody mount a file system of his own")
+            print("skipped: this user may not mount a file system in a namespace")
             sys.exit(SKIPPED)
         yield Path(f"/proc/{holder.pid}/root{place}")
 

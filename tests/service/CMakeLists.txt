@@ -1,63 +1,54 @@
-if(NOT TARGET raftd)
-  return()
+include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
+
+# The sanitizer build leaves out raftd and gRPC, but has the parsers that the fuzzers link.
+if(RAFT_FUZZ AND TARGET raft-input)
+  test_program(service-input-tests raft-input
+    address_book_test.cpp certificate_names_test.cpp http_listener_test.cpp)
+  add_test(NAME service.input COMMAND service-input-tests)
+elseif(RAFT_FUZZ)
+  add_test_unless("libssl-dev or libboost-dev is not installed" service.input)
 endif()
-# Debian's own Python has the client library that its package brings.
-find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
-find_program(PYTHON python3 REQUIRED)
 
-add_subdirectory(load)
+if(NOT RAFT_SERVICE)
+  return()
+elseif(TARGET raftd)
+  add_subdirectory(load)
+else()
+  add_test_unless("raftd is not built, so its C++ unit tests are not either" service.unit_tests)
+endif()
 
+# With -v, a unittest suite names the cases that it skips.
+add_raftd_test(smoke.raftd smoke_test.py -v)
 # The process from outside: what clients see who talk to three members while one of them dies.
-add_test(NAME service.members
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/service_test.py $<TARGET_FILE:raftd>)
+add_raftd_test(service.members service_test.py -v)
 # `tests/service/killed.py build/bin/raftd 200` is the long form.
-add_test(NAME service.killed
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/killed.py $<TARGET_FILE:raftd> 10)
-set_tests_properties(service.killed PROPERTIES SKIP_RETURN_CODE 77)
+add_raftd_test(service.killed killed.py 10)
 # Certificates, and strangers without them.
-add_test(NAME service.tls
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/tls_test.py $<TARGET_FILE:raftd>)
+add_raftd_test(service.tls tls_test.py -v)
 # What their options do.
-add_test(NAME service.tls_options
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/tls_options_test.py $<TARGET_FILE:raftd>)
+add_raftd_test(service.tls_options tls_options_test.py -v)
 # Whose certificate makes a member; and that memory has the limits that requests have.
-foreach(test peers limits)
-  add_test(NAME service.${test}
-    COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${test}_test.py $<TARGET_FILE:raftd>)
-endforeach()
-set_tests_properties(service.peers PROPERTIES SKIP_RETURN_CODE 77)
+add_raftd_test(service.peers peers_test.py -v)
+add_raftd_test(service.limits limits_test.py -v)
 # Strangers in crowds. `tests/service/strangers_test.py build/bin/raftd 10` is the long form.
-add_test(NAME service.strangers
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/strangers_test.py $<TARGET_FILE:raftd>)
+add_raftd_test(service.strangers strangers_test.py)
 # What the book shows of it.
-add_test(NAME service.page
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/page_test.py $<TARGET_FILE:raftd>)
-set_tests_properties(service.page PROPERTIES SKIP_RETURN_CODE 77)
+add_raftd_test(service.page page_test.py)
 # The same by HTTP.
-add_test(NAME service.http
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/http_test.py $<TARGET_FILE:raftd>)
+add_raftd_test(service.http http_test.py -v)
 # What only one client can have, and who waits for it.
-add_test(NAME service.queues
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/queue_test.py $<TARGET_FILE:raftd>)
+add_raftd_test(service.queues queue_test.py -v)
 # Backups, and what is left when a majority is lost.
-add_test(NAME service.backups
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/backup_test.py $<TARGET_FILE:raftd>)
+add_raftd_test(service.backups backup_test.py -v)
 # Where its options come from, and what it says of itself.
-add_test(NAME service.options
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/options_test.py $<TARGET_FILE:raftd>)
+add_raftd_test(service.options options_test.py -v)
 
 # Clients that nobody here wrote, with all that they can ask for; and what nobody should ask for.
 foreach(test etcdctl python_client grpc bad_input)
-  add_test(NAME service.${test}
-    COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${test}_test.py $<TARGET_FILE:raftd>)
+  add_raftd_test(service.${test} ${test}_test.py -v)
 endforeach()
-add_test(NAME service.node_client
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/node_client.py $<TARGET_FILE:raftd>)
+add_raftd_test(service.node_client node_client.py)
 # The same requests to a member of etcd's, where there is one.
-add_test(NAME service.same_as_etcd
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/same_as_etcd.py $<TARGET_FILE:raftd>)
-set_tests_properties(service.python_client service.grpc service.bad_input service.node_client
-  service.same_as_etcd PROPERTIES SKIP_RETURN_CODE 77)
+add_raftd_test(service.same_as_etcd same_as_etcd.py)
 # Nobody gets in where they do not belong.
-add_test(NAME service.auth
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/auth_test.py $<TARGET_FILE:raftd>)
+add_raftd_test(service.auth auth_test.py -v)

@@ -21,7 +21,7 @@ import sys
 import tempfile
 import time
 
-from cluster import PATIENCE, Cluster, Etcd
+from cluster import PATIENCE, Cluster, Etcd, find_etcd
 
 PROGRAMS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../build/bin")
 SECONDS = 1  # of a turn
@@ -170,9 +170,9 @@ def main():
     tables = typed.what or [name for name in TABLES if name not in SLOW]
     folder = tempfile.mkdtemp(dir=PROGRAMS)
     clusters = {"raftd": Cluster(os.path.join(PROGRAMS, "raftd"), folder)}
-    if shutil.which("etcd"):
+    if etcd := find_etcd():
         os.mkdir(os.path.join(folder, "etcd"))
-        clusters["etcd"] = Etcd(shutil.which("etcd"), os.path.join(folder, "etcd"))
+        clusters["etcd"] = Etcd(etcd, os.path.join(folder, "etcd"))
     else:
         print("There is no etcd to compare with: it is in the package etcd-server.")
     turns = sum(len(TABLES[name][2]) for name in tables) * typed.turns * len(clusters)

@@ -236,6 +236,12 @@ def begun_for(test, raftd, *options, size=3):
     return cluster
 
 
+def find_etcd():
+    """The etcd server on the PATH, or else the one that ./learn has unpacked, or None."""
+    root = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..")
+    return shutil.which("etcd") or shutil.which(os.path.join(root, "build/tools/etcd"))
+
+
 class Etcd(Cluster):
     """Members of etcd's, to compare with."""
 

@@ -59,6 +59,6 @@ class ThePage(unittest.TestCase):
 
 if __name__ == "__main__":
     if shutil.which("curl") is None:
-        print("curl is missing; nothing was tried")
+        print("skipped: curl is not installed")
         sys.exit(77)
     unittest.main(argv=sys.argv[:1])

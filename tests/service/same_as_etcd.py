@@ -18,7 +18,7 @@ import signal
 import sys
 import tempfile
 
-from cluster import Cluster, Etcd
+from cluster import Cluster, Etcd, find_etcd
 
 try:
     import grpc
@@ -156,10 +156,11 @@ def strip(answer):
             inner.ClearField("header")
 
 
-def main(raftd, etcd="etcd", count=3000, seed=1):
+def main(raftd, etcd=None, count=3000, seed=1):
     """The exit code."""
+    etcd = etcd or find_etcd() or "etcd"
     if not shutil.which(etcd):
-        print("skipped: etcd is not installed (package etcd-server)")
+        print(f"skipped: {etcd} was not found (./learn test downloads the package etcd-server)")
         return 77
     folders = [tempfile.mkdtemp() for _ in range(2)]
     clusters = [Cluster(os.path.abspath(raftd), folders[0], size=1),

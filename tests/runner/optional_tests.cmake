@@ -1,0 +1,36 @@
+# Tests that need something this machine may lack. They are always registered, so that a missing
+# tool shows up as a skip instead of as a shorter list of tests.
+include_guard(GLOBAL)
+
+# add_test_unless(REASON NAME COMMAND...): a test that reports a skip if REASON is not empty. The
+# command, too, can skip by printing "skipped: why" and exiting with 77.
+function(add_test_unless reason name)
+  if(reason)
+    add_test(NAME ${name} COMMAND sh -c "echo \"skipped: $0\" && exit 77" "${reason}")
+  else()
+    add_test(NAME ${name} COMMAND ${ARGN})
+  endif()
+  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77)
+endfunction()
+
+# add_node_test(REASON NAME FILE): the same for a suite of node's test runner.
+function(add_node_test reason name file)
+  find_program(NODE node)
+  if(NOT NODE)
+    set(reason "node is not installed")
+  endif()
+  add_test_unless("${reason}" ${name} ${NODE} --test --test-reporter=tap ${file})
+endfunction()
+
+# add_raftd_test(NAME SCRIPT ARGUMENT...): a Python script whose first argument is raftd.
+function(add_raftd_test name script)
+  # Debian's own Python has the client libraries that Debian's packages bring.
+  find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
+  find_program(PYTHON python3 REQUIRED)
+  set(reason "")
+  if(NOT TARGET raftd)
+    set(reason "raftd is not built (./learn doctor lists the packages it needs)")
+  endif()
+  add_test_unless("${reason}" ${name}
+    ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} $<TARGET_FILE:raftd> ${ARGN})
+endfunction()

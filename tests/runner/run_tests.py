@@ -1,0 +1,91 @@
+#!/usr/bin/python3
+"""The part of `./learn test` that reads tiers.toml. Run it from the root of the repository.
+
+    run_tests.py areas                 list the areas with their descriptions
+    run_tests.py ci-areas              print the areas that CI runs after the default one
+    run_tests.py needs AREA...         print what must be installed for these areas
+    run_tests.py plan AREA...          forget their old results, and print their steps
+    run_tests.py run STEP              run one step and store its results
+    run_tests.py report AREA...        print failures, skips and totals from the stored results
+    run_tests.py ci-report AREA...     the same, but a skip fails the run
+
+Exit status: 0 passed, 1 failed, 2 wrong usage.
+"""
+
+import os
+import sys
+from collections.abc import Sequence
+from pathlib import Path
+
+import results
+from results import Outcome, Result
+from steps import Step, steps_of
+from tiers import Table, UsageError
+
+TABLE = Path("tests/runner/tiers.toml")
+# `learn` passes the path as seen from the user's directory. Tests must not inherit it.
+LOGS = Path(os.environ.pop("RAFT_LOGS", "build/logs"))
+
+
+def results_file(step: Step) -> Path:
+    return LOGS / "results" / f"{step.name}.json"
+
+
+def steps_for(table: Table, words: Sequence[str]) -> list[Step]:
+    return [step for area in table.select(words) for step in steps_of(table, area)]
+
+
+def plan(steps: Sequence[Step]) -> None:
+    for step in steps:
+        results_file(step).unlink(missing_ok=True)
+        print(step.name, step.area.name, step.area.preset, step.kind, step.title)
+
+
+def run(table: Table, name: str) -> bool:
+    step = next((step for step in steps_for(table, ["--all"]) if step.name == name), None)
+    if step is None:
+        raise UsageError(f"There is no step '{name}'. `run_tests.py plan --all` lists the steps.")
+    found = step.run()
+    results.save(results_file(step), found)
+    return all(result.outcome is not Outcome.FAILED for result in found)
+
+
+def stored_results(step: Step) -> list[Result]:
+    if results_file(step).exists():
+        return results.load(results_file(step))
+    return [Result(step.title, Outcome.FAILED, "This step did not run, or did not finish.")]
+
+
+def report(steps: Sequence[Step], allow_skips: bool) -> bool:
+    by_log = {LOGS / f"{step.name}.log": stored_results(step) for step in steps}
+    text, passed = results.report(by_log, allow_skips)
+    print(text)
+    return passed
+
+
+def main(arguments: Sequence[str]) -> bool:
+    table = Table.load(TABLE)
+    match arguments:
+        case ["areas"]:
+            print(table.listing())
+        case ["ci-areas"]:
+            print(*(area.name for area in table.areas.values() if area.ci))
+        case ["needs", *words]:
+            print(*sorted({need for area in table.select(words) for need in area.needs}))
+        case ["plan", *words]:
+            plan(steps_for(table, words))
+        case ["run", name]:
+            return run(table, name)
+        case ["report" | "ci-report" as command, *words]:
+            return report(steps_for(table, words), allow_skips=command == "report")
+        case _:
+            raise UsageError(__doc__)
+    return True
+
+
+if __name__ == "__main__":
+    try:
+        sys.exit(0 if main(sys.argv[1:]) else 1)
+    except UsageError as mistake:
+        print(mistake, file=sys.stderr)
+        sys.exit(2)

@@ -1,0 +1,105 @@
+#!/usr/bin/python3
+"""The runner with the real CMake, ctest and test frameworks, on the project in sample/."""
+
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+
+
+class SampleProject(unittest.TestCase):
+    root: Path
+    maxDiff = None
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.root = Path(tempfile.mkdtemp())
+        cls.addClassCleanup(shutil.rmtree, cls.root)
+        shutil.copytree(HERE / "sample", cls.root, dirs_exist_ok=True)
+        (cls.root / "tests/runner").mkdir(parents=True)
+        shutil.copy(HERE / "optional_tests.cmake", cls.root / "tests/runner")
+        subprocess.run(["cmake", "--preset", "release"], cwd=cls.root, check=True,
+                       stdout=subprocess.DEVNULL)
+
+    def setUp(self) -> None:
+        self.table = Path(shutil.copy(HERE / "sample/tiers.toml", self.root / "tests/runner"))
+
+    def runner(self, *arguments: str) -> subprocess.CompletedProcess[str]:
+        return subprocess.run([sys.executable, "-B", str(HERE / "run_tests.py"), *arguments],
+                              cwd=self.root, capture_output=True, encoding="utf-8", check=False)
+
+    def run_area(self, area: str) -> list[str]:
+        """Runs every step, and returns the lines of the report."""
+        for step in self.runner("plan", area).stdout.splitlines():
+            self.runner("run", step.split()[0])
+        return self.runner("report", area).stdout.strip().splitlines()
+
+    def test_the_default_tier_builds_and_runs_only_what_no_area_lists(self) -> None:
+        (self.root / "build/slow-built").unlink(missing_ok=True)
+        self.assertEqual(self.run_area("default"), ["2 passed, 0 failed, 0 skipped"])
+        self.assertTrue((self.root / "build/quick-built").exists())
+        self.assertFalse((self.root / "build/slow-built").exists())
+        self.assertEqual(self.run_area("slow"), ["1 passed, 0 failed, 0 skipped"])
+        total = self.runner("ci-report", "default", "slow")
+        self.assertEqual((total.returncode, total.stdout), (0, "\n3 passed, 0 failed, 0 skipped\n"))
+
+    def test_every_skip_is_named_with_its_reason(self) -> None:
+        report = self.run_area("skips")
+        unnamed = "  skips.quiet_unittest: run this suite with -v to see the case and the reason"
+        self.assertCountEqual(report[1:-2], [
+            "  skips.Sample.Skips: cannot mount",
+            "  skips.Sample.Never: Disabled",
+            "  skips.whole_program (cases.cpp:5): cannot mount",
+            "  skips.exit_code: no disk",
+            "  skips.regex: no browser here",
+            "  skips.placeholder: raftd is not built",
+            "  skips.unittest (Sample.test_decorated): tmux isn't installed",
+            "  skips.unittest (Sample.test_late): no /dev/full",
+            unnamed, unnamed])
+        self.assertEqual(report[-1], "1 passed, 0 failed, 10 skipped")
+
+    @unittest.skipUnless(shutil.which("node"), "node is not installed")
+    def test_skips_inside_a_node_suite_are_named(self) -> None:
+        self.assertEqual(self.run_area("node")[1:], [
+            "  node.suite (draws): no chromium", "  node.suite (plays): no reason given", "",
+            "0 passed, 0 failed, 2 skipped"])
+
+    def test_a_skip_fails_only_in_ci(self) -> None:
+        report = self.run_area("script")
+        self.assertIn("  script: fuzz-http is not built", report)
+        self.assertIn("script (raftd): CMake did not create this target", report[1])
+        self.assertEqual(self.runner("report", "script").returncode, 0)
+        strict = self.runner("ci-report", "script")
+        self.assertEqual(strict.returncode, 1)
+        self.assertTrue(strict.stdout.endswith("\n0 passed, 0 failed, 2 skipped\n"))
+
+    def test_a_test_that_could_not_start_is_a_failure(self) -> None:
+        report = self.run_area("fails")
+        self.assertEqual(report[-1], "0 passed, 4 failed, 1 skipped")
+        self.assertIn("    error: wrong answer", report)
+        self.assertIn("  fails.missing_program (see build/logs/test-fails.log)", report)
+        self.assertEqual(self.runner("report", "fails").returncode, 1)
+
+    def test_a_failed_build_and_a_step_that_did_not_run_are_failures(self) -> None:
+        self.assertEqual(self.run_area("broken")[-1], "1 passed, 1 failed, 0 skipped")
+        self.runner("plan", "broken")
+        self.assertEqual(self.runner("run", "build-broken").returncode, 1)
+        report = self.runner("report", "broken").stdout
+        self.assertIn("error: no", report)
+        self.assertIn("0 passed, 2 failed, 0 skipped", report)
+
+    def test_a_pattern_that_matches_nothing_fails_its_area_and_the_default_tier(self) -> None:
+        text = self.table.read_text(encoding="utf-8")
+        self.table.write_text(text.replace('"slow.*"', '"slow.*", "gone.*"'), encoding="utf-8")
+        for area in ("default", "slow"):
+            report = "\n".join(self.run_area(area))
+            self.assertIn("No test matches 'gone.*'", report)
+            self.assertIn(" 1 failed", report)
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)

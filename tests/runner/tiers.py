@@ -1,0 +1,105 @@
+"""The table of test areas (tiers.toml), and which tests and build targets belong to each."""
+
+import difflib
+import tomllib
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from fnmatch import fnmatchcase
+from pathlib import Path
+
+DEFAULT = "default"
+# gtest_discover_tests registers TARGET_NOT_BUILT until the program exists and can list its tests.
+NOT_BUILT = "_NOT_BUILT"
+
+
+class UsageError(Exception):
+    """A mistake on the command line or in the table. The message is for the user."""
+
+
+def matches(name: str, patterns: Iterable[str]) -> bool:
+    return any(fnmatchcase(name, pattern) for pattern in patterns)
+
+
+@dataclass(frozen=True)
+class Area:
+    """One entry of tiers.toml, which explains the fields."""
+
+    name: str
+    description: str
+    ci: bool = False
+    includes: Sequence[str] = ()
+    needs: Sequence[str] = ()
+    preset: str = "release"
+    targets: Sequence[str] = ()
+    programs: Sequence[str] = ()
+    documents: Sequence[str] = ()
+    tests: Sequence[str] = ()
+    catch_all: bool = False
+    command: Sequence[str] = ()
+
+    def lists(self, test: str) -> bool:
+        if test.endswith(NOT_BUILT):
+            return matches(test.removesuffix(NOT_BUILT), self.programs)
+        return matches(test, self.tests)
+
+    def stale_patterns(self, tests: Sequence[str]) -> list[str]:
+        """The patterns that match no test. Empty while an unbuilt program hides its tests."""
+        if any(test.endswith(NOT_BUILT) and self.lists(test) for test in tests):
+            return []
+        return [pattern for pattern in self.tests
+                if not any(fnmatchcase(test, pattern) for test in tests)]
+
+
+class Table:
+    def __init__(self, areas: Iterable[Area]) -> None:
+        self.areas = {area.name: area for area in areas}
+
+    @classmethod
+    def load(cls, file: Path) -> "Table":
+        try:
+            entries = tomllib.loads(file.read_text(encoding="utf-8"))
+        except tomllib.TOMLDecodeError as error:
+            raise UsageError(f"{file}: {error}") from error
+        areas = []
+        for name, fields in entries.items():
+            try:
+                areas.append(Area(name, **fields))
+            except TypeError as error:
+                raise UsageError(f"{file}: [{name}]: {error}. The top of the file lists the "
+                                 "keys.") from error
+        return cls(areas)
+
+    def listing(self) -> str:
+        width = max(map(len, self.areas))
+        return "\n".join(f"    {area.name:{width}}  {area.description}{' (CI)' if area.ci else ''}"
+                         for area in self.areas.values())
+
+    def select(self, words: Sequence[str]) -> list[Area]:
+        """The areas that the arguments of `./learn test` ask for, in the order of the table."""
+        wanted: set[str] = set()
+        pending = list(words) or [DEFAULT]
+        while pending:
+            word = pending.pop(0)
+            if word == "--all":
+                pending += self.areas
+            elif word not in self.areas:
+                close = difflib.get_close_matches(word, [*self.areas, "--all"], 1)
+                hint = f" Did you mean '{close[0]}'?" if close else ""
+                raise UsageError(f"There is no test area '{word}'.{hint} Use --all, or any of "
+                                 f"these:\n{self.listing()}")
+            elif word not in wanted:
+                wanted.add(word)
+                pending += self.areas[word].includes
+        return [area for area in self.areas.values() if area.name in wanted]
+
+    def in_preset(self, preset: str) -> list[Area]:
+        return [area for area in self.areas.values() if area.preset == preset]
+
+    def runs(self, area: Area, test: str) -> bool:
+        if area.catch_all:
+            return not any(other.lists(test) for other in self.in_preset(area.preset))
+        return area.lists(test)
+
+    def is_reserved(self, preset: str, target: str) -> bool:
+        """Whether an area lists the target as a program that only it needs."""
+        return any(matches(target, area.programs) for area in self.in_preset(preset))

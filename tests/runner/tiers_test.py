@@ -1,0 +1,86 @@
+#!/usr/bin/python3
+"""Selection of areas, tests and targets, and the consistency of the real tiers.toml."""
+
+import re
+import tempfile
+import unittest
+from pathlib import Path
+
+from tiers import Area, Table, UsageError
+
+HERE = Path(__file__).resolve().parent
+TABLE = Table([
+    Area("default", "quick", catch_all=True),
+    Area("disk", "slow", includes=["wal"], tests=["disk.*"], programs=["disk-*"], targets=["raft"]),
+    Area("wal", "slow", tests=["wal.long"]),
+    Area("asan", "sanitized", preset="asan", tests=["core.*"], programs=["core-tests"]),
+])
+
+
+def selected(*words: str) -> list[str]:
+    return [area.name for area in TABLE.select(words)]
+
+
+def areas_of(test: str) -> list[str]:
+    return [area.name for area in TABLE.in_preset("release") if TABLE.runs(area, test)]
+
+
+class Selection(unittest.TestCase):
+    def test_arguments_select_each_area_once(self) -> None:
+        self.assertEqual(selected(), ["default"])
+        self.assertEqual(selected("wal", "disk", "wal"), ["disk", "wal"])
+        self.assertEqual(selected("disk"), ["disk", "wal"])
+        self.assertEqual(selected("--all"), ["default", "disk", "wal", "asan"])
+
+    def test_an_unknown_area_is_answered_with_the_list(self) -> None:
+        with self.assertRaisesRegex(UsageError, r"(?s)'dsk'\. Did you mean 'disk'.*asan +sanit"):
+            selected("wal", "dsk")
+
+    def test_an_unlisted_test_is_in_the_default_tier(self) -> None:
+        self.assertEqual(areas_of("wal.long"), ["wal"])
+        self.assertEqual(areas_of("wal.long_and_new"), ["default"])
+
+    def test_an_area_takes_nothing_from_another_preset(self) -> None:
+        self.assertEqual(areas_of("core.all"), ["default"])
+        self.assertFalse(TABLE.is_reserved("release", "core-tests"))
+
+    def test_programs_are_reserved_and_shared_targets_are_not(self) -> None:
+        self.assertTrue(TABLE.is_reserved("release", "disk-tests"))
+        self.assertFalse(TABLE.is_reserved("release", "raft"))
+
+    def test_an_unbuilt_program_belongs_to_the_area_that_builds_it(self) -> None:
+        self.assertEqual(areas_of("disk-tests_NOT_BUILT"), ["disk"])
+        self.assertEqual(areas_of("core-tests_NOT_BUILT"), ["default"])
+
+    def test_a_pattern_is_stale_only_if_no_unbuilt_program_could_match_it(self) -> None:
+        disk = TABLE.areas["disk"]
+        self.assertEqual(disk.stale_patterns(["wal.long"]), ["disk.*"])
+        self.assertEqual(disk.stale_patterns(["disk.full"]), [])
+        self.assertEqual(disk.stale_patterns(["disk-tests_NOT_BUILT"]), [])
+
+    def test_a_misspelled_key_is_named_with_its_area(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            file = Path(folder, "tiers.toml")
+            file.write_text('[disk]\ndescription = "slow"\ntest = ["a"]\n', encoding="utf-8")
+            with self.assertRaisesRegex(UsageError, r"tiers.toml: \[disk\].*'test'"):
+                Table.load(file)
+
+
+class RealTable(unittest.TestCase):
+    table = Table.load(HERE / "tiers.toml")
+
+    def test_learn_can_install_every_need(self) -> None:
+        learn = (HERE.parents[1] / "learn").read_text(encoding="utf-8")
+        function = learn.partition("set_up_for_tests() {")[2].partition("esac")[0]
+        known = " ".join(re.findall(r"^ +([a-z |-]+)\)", function, re.MULTILINE)).split()
+        for area in self.table.select(["--all"]):
+            self.assertLessEqual(set(area.needs), set(known), area.name)
+
+    def test_every_area_checks_something(self) -> None:
+        for area in self.table.areas.values():
+            self.assertTrue(area.catch_all or area.tests or area.command or area.documents,
+                            area.name)
+
+
+if __name__ == "__main__":
+    unittest.main()
