@@ -1,0 +1,102 @@
+# Data and programs from earlier releases must keep working (README.md). Nothing here is built by
+# default: build `compat-programs`, then run `ctest -R '^compat\.'`.
+include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
+find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
+find_program(PYTHON python3 REQUIRED)
+
+add_custom_target(compat-programs)
+# The tests run the programs and install the libraries.
+add_dependencies(compat-programs
+  raft-program raft-core raft-server raft-store raft-simulation raft-bugs raft-tools)
+if(TARGET raftd)
+  add_dependencies(compat-programs raftd)
+endif()
+
+# ---- stored data, scenarios, commands and header paths
+
+add_raftd_test(compat.format_1 format_1.py)
+# Its ports are fixed and in the ephemeral range, where another test's connection could take one.
+set_tests_properties(compat.format_1 PROPERTIES RUN_SERIAL ON TIMEOUT 600)
+
+foreach(name commands scenarios traces tutor)
+  add_test(NAME compat.${name} COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py -v)
+  set_tests_properties(compat.${name} PROPERTIES
+    ENVIRONMENT "RAFT_PROGRAM=$<TARGET_FILE:raft-program>")
+endforeach()
+
+add_test(NAME compat.headers COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/headers_test.py -v)
+set_tests_properties(compat.headers PROPERTIES ENVIRONMENT
+  "CMAKE=${CMAKE_COMMAND};RAFT_BUILD=${PROJECT_BINARY_DIR};CXX=${CMAKE_CXX_COMPILER}")
+
+# ---- programs
+
+# compat_program(NAME SOURCE...). Frozen sources cannot be fixed, so warnings are not errors.
+function(compat_program name)
+  add_executable(compat-${name} EXCLUDE_FROM_ALL ${ARGN})
+  target_compile_options(compat-${name} PRIVATE -O0 -Wno-error)
+  set_target_properties(compat-${name} PROPERTIES
+    RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR} UNITY_BUILD OFF)
+  add_dependencies(compat-programs compat-${name})
+endfunction()
+
+# compat_test(NAME LIBRARIES SOURCE...): a program that must exit with 0.
+function(compat_test name libraries)
+  compat_program(${name} ${ARGN})
+  target_link_libraries(compat-${name} PRIVATE ${libraries})
+  add_test(NAME compat.${name} COMMAND compat-${name})
+endfunction()
+
+# Each program links the target names of its own release.
+compat_test(7a99c81-library "raft-library;raft-zoo;raft-campaign" programs/library_7a99c81.cpp)
+file(GLOB demos 7a99c81/demos/*.cpp)
+compat_test(7a99c81-demos raft-cli programs/demos_7a99c81.cpp ${demos})
+
+compat_test(8a6770fb-templates raft::bugs programs/templates_8a6770fb.cpp)
+compat_test(8a6770fb-three-servers raft::core 8a6770fb/programs/three_servers.cpp)
+compat_test(8a6770fb-simulator raft::tools 8a6770fb/programs/on_the_stage.cpp)
+compat_program(8a6770fb-one-server 8a6770fb/programs/one_server.cpp)
+target_link_libraries(compat-8a6770fb-one-server PRIVATE raft::server)
+add_test(NAME compat.8a6770fb-one-server
+  COMMAND sh -c "rm -rf member-1 && \"$0\" member-1" $<TARGET_FILE:compat-8a6770fb-one-server>)
+
+# These three include "raft/...", as users of the installed package do.
+set(include ${CMAKE_CURRENT_BINARY_DIR}/include)
+file(MAKE_DIRECTORY ${include})
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/code ${include}/raft SYMBOLIC)
+foreach(name three-servers simulator one-server)
+  target_include_directories(compat-8a6770fb-${name} PRIVATE ${include})
+endforeach()
+
+# ---- a reader's C++ from 7a99c81, against today's exercise tests
+
+set(my ${CMAKE_CURRENT_SOURCE_DIR}/7a99c81/my)
+file(GLOB solutions RELATIVE ${my} ${my}/[0-9]*/*/*.h)
+foreach(solution ${solutions})
+  cmake_path(GET solution PARENT_PATH folder)
+  string(REGEX REPLACE "^0*([0-9]+)-[^/]*/0*([0-9]+)-.*" "exercise-\\1-\\2" name ${folder})
+  compat_test(${name} exercise-frame ${PROJECT_SOURCE_DIR}/exercises/${folder}/test.cpp)
+  target_include_directories(compat-${name} BEFORE PRIVATE ${my}/${folder})
+  if(NOT precompiled)
+    set(precompiled compat-${name})
+    target_precompile_headers(compat-${name} PRIVATE ${PROJECT_SOURCE_DIR}/exercises/tutor/frame.h)
+  else()
+    target_precompile_headers(compat-${name} REUSE_FROM ${precompiled})
+  endif()
+endforeach()
+
+function(compat_own_raft name folder)
+  compat_program(${name} ${PROJECT_SOURCE_DIR}/exercises/own-raft/battery/main.cpp)
+  target_include_directories(compat-${name} BEFORE PRIVATE ${folder} ${CMAKE_CURRENT_SOURCE_DIR})
+  target_link_libraries(compat-${name} PRIVATE own-raft-battery)
+endfunction()
+
+# The starter does nothing, so it must run to a verdict and fail the first level.
+compat_own_raft(own-raft-starter ${my}/own-raft)
+add_test(NAME compat.own-raft-starter COMMAND compat-own-raft-starter --level 1)
+set_tests_properties(compat.own-raft-starter PROPERTIES
+  PASS_REGULAR_EXPRESSION "\"passed\":false[^\n]*\"runs\":")
+
+compat_own_raft(own-raft-election ${CMAKE_CURRENT_SOURCE_DIR}/programs/own-raft)
+foreach(level 1 2 3)
+  add_test(NAME compat.own-raft-level-${level} COMMAND compat-own-raft-election --level ${level})
+endforeach()

@@ -1,0 +1,167 @@
+"""Checks that raftd opens the data directories and the backup of format 1 with nothing lost.
+
+    format_1.py RAFTD
+
+Needs tar, xz and the loopback ports 44901 to 44959.
+"""
+
+import base64
+import http.client
+import json
+import socket
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+from typing import Any
+
+DATA = Path(__file__).resolve().parent / "8a6770fb/format-1"
+ALL_KEYS = {"key": "AA==", "range_end": "AA=="}
+CLIENT_OFFSET, HTTP_OFFSET = 20, 40  # from a member's peer port, which is stored in its log
+DEADLINE = 120  # seconds; longer than TIME_WAIT
+raftd = Path()
+
+
+def b64(text: str) -> str:
+    return base64.b64encode(text.encode()).decode()
+
+
+def url(port: int) -> str:
+    return f"http://127.0.0.1:{port}"
+
+
+def cluster(peers: dict[str, int]) -> str:
+    return ",".join(f"{name}={url(port)}" for name, port in peers.items())
+
+
+def request(peer: int, path: str, body: dict[str, Any], token: str = "") -> Any:
+    connection = http.client.HTTPConnection("127.0.0.1", peer + HTTP_OFFSET, timeout=DEADLINE)
+    try:
+        connection.request("POST", "/v3/" + path, json.dumps(body),
+                           {"Authorization": token} if token else {})
+        return json.loads(connection.getresponse().read())
+    finally:
+        connection.close()
+
+
+def log_in(peer: int, user: str) -> str:
+    response = request(peer, "auth/authenticate", {"name": user, "password": user + "-password"})
+    return str(response["token"])
+
+
+def as_text(kvs: list[dict[str, Any]]) -> list[dict[str, str]]:
+    """etcdctl prints numbers, which the HTTP gateway sends as strings."""
+    return [{field: str(value) for field, value in kv.items()} for kv in kvs]
+
+
+class Format1(unittest.TestCase):
+    def setUp(self) -> None:
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+
+    def wait_until_free(self, port: int) -> None:
+        """A connection that an earlier test closed can occupy the port for a minute."""
+        deadline = time.monotonic() + DEADLINE
+        while time.monotonic() < deadline:
+            with socket.socket() as probe:
+                probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+                try:
+                    probe.bind(("127.0.0.1", port))
+                    return
+                except OSError:
+                    time.sleep(1)
+        self.fail(f"port {port} is in use; stop the program that uses it and run the test again")
+
+    def start(self, peers: dict[str, int]) -> None:
+        for peer in peers.values():
+            for offset in (0, CLIENT_OFFSET, HTTP_OFFSET):
+                self.wait_until_free(peer + offset)
+        processes = {}
+        for name, peer in peers.items():
+            with (self.folder / f"{name}.log").open("wb") as log:
+                processes[name] = subprocess.Popen(
+                    [raftd, "--name", name, "--data-dir", name, "--initial-cluster", cluster(peers),
+                     "--listen-peer-urls", url(peer),
+                     "--listen-client-urls", url(peer + CLIENT_OFFSET),
+                     "--listen-client-http-urls", url(peer + HTTP_OFFSET)],
+                    cwd=self.folder, stderr=log)
+            self.addCleanup(processes[name].wait)
+            self.addCleanup(processes[name].kill)
+        for name, peer in peers.items():
+            self.wait_until_ready(name, peer, processes[name])
+
+    def wait_until_ready(self, name: str, peer: int, process: subprocess.Popen[bytes]) -> None:
+        deadline = time.monotonic() + DEADLINE
+        while process.poll() is None and time.monotonic() < deadline:
+            try:
+                log_in(peer, "root")
+                return
+            except (OSError, KeyError):
+                time.sleep(0.1)
+        log = (self.folder / f"{name}.log").read_text(encoding="utf-8")
+        self.fail(f"member {name} did not become ready:\n{log}")
+
+    def check_keys(self, peer: int, root: str, expected: Any) -> None:
+        found = request(peer, "kv/range", ALL_KEYS, root)
+        self.assertEqual(as_text(found["kvs"]), as_text(expected["kvs"]))
+        self.assertEqual(int(found["header"]["revision"]), expected["header"]["revision"])
+
+        # The history reaches back to the compaction, and no further.
+        oldest = next(kv["mod_revision"] for kv in expected["kvs"]
+                      if kv["key"] == b64("late/empty"))
+        kept, compacted = (request(peer, "kv/range", {"key": b64("late/twice"), "revision": at},
+                                   root) for at in (oldest, oldest - 1))
+        self.assertEqual(kept["kvs"][0]["value"], b64("first"))
+        self.assertIn("compacted", compacted["error"])
+
+    def check_permissions(self, peer: int) -> None:
+        self.assertIn("error", request(peer, "kv/range", ALL_KEYS))
+        for user, other in (("early", "late"), ("late", "early")):
+            token = log_in(peer, user)
+            self.assertIn("kvs", request(peer, "kv/range", {"key": b64(user + "/twice")}, token))
+            self.assertIn("error", request(peer, "kv/range", {"key": b64(other + "/twice")}, token))
+
+    def check_cluster(self, peers: dict[str, int], expected_file: str) -> None:
+        expected = json.loads((DATA / expected_file).read_text(encoding="utf-8"))
+        self.start(peers)
+        hashes = set()
+        for peer in peers.values():
+            root = log_in(peer, "root")
+            self.check_keys(peer, root, expected)
+            self.check_permissions(peer)
+            leases = request(peer, "lease/leases", {}, root)["leases"]
+            self.assertCountEqual([lease["ID"] for lease in leases], ["100", "200"])
+            members = request(peer, "cluster/member/list", {}, root)["members"]
+            self.assertCountEqual([m["name"] for m in members if not m.get("isLearner")], peers)
+            hashes.add(request(peer, "maintenance/hash", {}, root)["hash"])
+        self.assertEqual(len(hashes), 1)
+
+        # The cluster accepts writes, and the lease is still attached to its key.
+        request(peer, "lease/revoke", {"ID": 100}, root)
+        self.assertEqual(int(request(peer, "kv/range", ALL_KEYS, root)["count"]),
+                         expected["count"] - 1)
+
+    def test_one_member(self) -> None:
+        subprocess.run(["tar", "-xJf", DATA / "one.tar.xz"], cwd=self.folder, check=True)
+        self.check_cluster({"a": 44901}, "one.expected.json")
+
+    def test_three_members(self) -> None:
+        subprocess.run(["tar", "-xJf", DATA / "three.tar.xz"], cwd=self.folder, check=True)
+        self.check_cluster({"a": 44911, "b": 44912, "d": 44914}, "three.expected.json")
+
+    def test_backup(self) -> None:
+        peers = {"r": 44905}
+        subprocess.run([raftd, "snapshot", "restore", DATA / "three.backup", "--name", "r",
+                        "--data-dir", "r", "--initial-cluster", cluster(peers)],
+                       cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
+        self.check_cluster(peers, "three.expected.json")
+
+
+if __name__ == "__main__":
+    if len(sys.argv) < 2:
+        sys.exit("usage: format_1.py RAFTD")
+    raftd = Path(sys.argv.pop(1)).resolve()
+    unittest.main(verbosity=2)

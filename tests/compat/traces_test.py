@@ -1,0 +1,45 @@
+"""Traces from earlier releases are valid under today's schema, and the program reads them."""
+
+import json
+import unittest
+
+import jsonschema
+
+from raft_program import HERE, RELEASES, ROOT, ProgramTest
+
+FORMS = ("terminal", "transcript", "html", "svg", "shiviz", "history", "perfetto")
+
+
+class Traces(ProgramTest):
+    def test_every_line_fits_the_schema(self) -> None:
+        schema = json.loads((ROOT / "docs/trace.schema.json").read_text(encoding="utf-8"))
+        validator = jsonschema.Draft202012Validator(schema)
+        for release in RELEASES:
+            for line in (HERE / release / "every_kind.jsonl").read_bytes().splitlines():
+                with self.subTest(release=release, line=line):
+                    self.assertTrue(validator.is_valid(json.loads(line)))
+
+    def test_every_form_can_be_made(self) -> None:
+        for release in RELEASES:
+            for form in FORMS:
+                with self.subTest(release=release, form=form):
+                    trace = HERE / release / "every_kind.jsonl"
+                    self.assertTrue(self.raft("trace", trace, "--to", form).strip())
+
+    def test_a_refused_request_is_shown_as_rejected(self) -> None:
+        transcript = self.raft("trace", HERE / "7a99c81/every_kind.jsonl", "--to", "transcript")
+        self.assertRegex(transcript, r"reject.*\(operation 2\)")
+
+    def test_a_naive_node_has_no_terms_even_if_the_header_does_not_say_so(self) -> None:
+        scenario = "servers 2\nnode naive-copy\npropose S1 x=1\ndeliver all\n"
+        self.raft("run", "-", "--quiet", "--trace", "new.jsonl", stdin=scenario)
+        first, events = (self.folder / "new.jsonl").read_text(encoding="utf-8").split("\n", 1)
+        header = json.loads(first)
+        del header["terms"]  # 7a99c81 did not write it
+        old = json.dumps(header) + "\n" + events
+        self.assertEqual(self.raft("trace", "-", "--to", "html", stdin=old),
+                         self.raft("trace", "new.jsonl", "--to", "html"))
+
+
+if __name__ == "__main__":
+    unittest.main()
