@@ -1,9 +1,15 @@
-"""Runs clang-tidy on single sources and headers, with flags derived from the g++ unity build."""
+"""Runs clang-tidy on new sources and headers, with flags derived from the g++ unity build.
+
+Most of clang-tidy's time goes into the library headers that every file includes, so files with
+equal flags share a translation unit. This has two costs: misc-unused-using-decls reports nothing,
+and the static analyzer follows a function in a header only from a new source that calls it.
+"""
 
 import json
 import os
 import re
 import shlex
+import tempfile
 from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
@@ -12,7 +18,9 @@ from commands import LintError, failure, run
 
 CONFIG = Path(__file__).resolve().parents[2] / ".clang-tidy"
 DIAGNOSTIC = re.compile(r"^(?=\S.*:\d+:\d+: (?:warning|error): )", re.MULTILINE)
-LANGUAGES = {".c": "c", ".h": "c++-header", ".hpp": "c++-header"}
+COMPILE_ERROR = "[clang-diagnostic-error]"
+# With its default limit of 225,000 nodes per function, the analyzer takes minutes on one test file.
+ANALYZER_LIMIT = ("-Xclang", "-analyzer-config", "-Xclang", "max-nodes=10000")
 
 Flags = tuple[str, ...]
 
@@ -51,41 +59,34 @@ def flags_for(file: Path, database: dict[Path, Flags]) -> Flags:
     return tuple(flag for flag in flags if file.suffix != ".c" or not flag.startswith("-std="))
 
 
-def is_forwarding_header(file: Path) -> bool:
-    lines = file.read_bytes().splitlines()
-    return file.suffix == ".h" and all(re.match(rb"\s*(#include|#pragma|//|$)", x) for x in lines)
+def tidy(root: Path, files: Sequence[Path], flags: Flags, checked: set[Path]) -> str:
+    """Checks `files` as one translation unit. Returns the findings in any `checked` file."""
+    with tempfile.TemporaryDirectory() as scratch:
+        # The analyzer looks into included sources only if the unit's name has "UnifiedSource".
+        unit = Path(scratch, "UnifiedSource.c" if files[0].suffix == ".c" else "UnifiedSource.cpp")
+        unit.write_text("".join(f'#include "{file}"  // NOLINT\n' for file in files),
+                        encoding="utf-8")
+        # Programs that use the installed library include "raft/node/node.h".
+        Path(scratch, "raft").symlink_to(root / "code")
+        names = "|".join(re.escape(file.name) for file in checked)
+        result = run(["clang-tidy-19", "--quiet", f"--config-file={CONFIG}",
+                      f"--header-filter=/({names})$", unit, "--",
+                      "-w", *ANALYZER_LIMIT, *flags, f"-I{scratch}"], root)
+        diagnostics = DIAGNOSTIC.split(result.stdout)[1:]
+        if not diagnostics or result.returncode < 0:
+            return failure(result)
+        if COMPILE_ERROR in result.stdout and len(files) > 1:  # their names may clash
+            return "\n".join(filter(None, (tidy(root, [file], flags, checked) for file in files)))
+        # A compile error counts wherever it is, because it leaves the new file unchecked.
+        return "".join(text for text in diagnostics if COMPILE_ERROR in text
+                       or (root / re.split(r":\d+:\d+: ", text)[0]).resolve() in checked).strip()
 
 
-def tidy(root: Path, unit: Path, flags: Flags, checked: set[Path]) -> str:
-    """Returns the findings of one translation unit that are located in the `checked` files."""
-    names = "|".join(re.escape(file.name) for file in checked)
-    result = run(["clang-tidy-19", "--quiet", f"--config-file={CONFIG}",
-                  f"--header-filter=(^|/)({names})$", unit, "--",
-                  "-x", LANGUAGES.get(unit.suffix, "c++"), "-w", *flags], root)
-    diagnostics = DIAGNOSTIC.split(result.stdout)[1:]
-    if not diagnostics or result.returncode < 0:
-        return failure(result)
-    # A compile error counts wherever it is, because it leaves the new file unchecked.
-    return "".join(text for text in diagnostics if "[clang-diagnostic-error]" in text
-                   or (root / re.split(r":\d+:\d+: ", text)[0]).resolve() in checked).strip()
-
-
-def jobs(root: Path, names: Sequence[str], scratch: Path) -> list[Callable[[], str]]:
-    """Returns one job per file, except that forwarding headers with equal flags share a job."""
+def jobs(root: Path, names: Sequence[str], _: Path) -> list[Callable[[], str]]:
     database = read_database(root)
-    # Programs that use the installed library include "raft/node/node.h".
-    (scratch / "raft").symlink_to(root / "code")
     files = [root / name for name in names]
-    units: dict[Path, Flags] = {}
-    forwarding: dict[Flags, list[Path]] = {}
+    units: dict[tuple[Flags, Path | None], list[Path]] = {}
     for file in files:
-        flags = (*flags_for(file, database), f"-I{scratch}")
-        if is_forwarding_header(file):
-            forwarding.setdefault(flags, []).append(file)
-        else:
-            units[file] = flags
-    for number, (flags, headers) in enumerate(forwarding.items()):
-        unit = scratch / f"forwarding_{number}.cpp"
-        unit.write_text("".join(f'#include "{header}"\n' for header in headers), encoding="utf-8")
-        units[unit] = flags
-    return [partial(tidy, root, unit, flags, set(files)) for unit, flags in units.items()]
+        alone = file.suffix == ".c" or b"int main(" in file.read_bytes()
+        units.setdefault((flags_for(file, database), file if alone else None), []).append(file)
+    return [partial(tidy, root, unit, flags, set(files)) for (flags, _alone), unit in units.items()]

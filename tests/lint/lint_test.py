@@ -23,6 +23,7 @@ BAD = {
     "code/spacing.cpp": ("clang-format", "int   one() { return 1; }\n"),
     "code/null.cpp": ("clang-tidy", UNTIDY),
     "code/null.h": ("clang-tidy", UNTIDY),
+    "code/divide.cpp": ("clang-tidy", "int divide(int n) { return n == 0 ? 1 / n : 0; }\n"),
     "code/dangling.h": ("clang-tidy", '#include "absent.h"\n'),
     "tests/null_test.cpp": ("clang-tidy", UNTIDY),
     "tools/unused.py": ("flake8", "import os\n"),
@@ -47,6 +48,7 @@ OLD = {
 # These use the old files, whose findings must not be reported.
 CLEAN = {
     "code/clean.cpp": '#include "old.h"\n\nint answer() { return ANSWER + first(nullptr); }\n',
+    "code/same_name.cpp": "int answer() { return 0; }\n",
     "code/forwarding.h": '#pragma once\n#include "old.h"\n',
     "tests/old.h": '#pragma once\n#include "raft/old.h"\n',
     "tools/clean.py": "import old\n\nFOUR: int = old.twice(2)\n",
@@ -128,6 +130,13 @@ class Checks(RepositoryTest):
         status, printed = self.lint([*CLEAN, *OLD])
         self.assertEqual(status, 0, printed)
         self.assertEqual(set(re.findall(r"^(\S+): passed", printed, re.MULTILINE)), TOOLS)
+
+    def test_clang_tidy_rejects_files_that_share_a_translation_unit(self):
+        names = ["code/divide.cpp", "code/null.h"]
+        self.write({name: BAD[name][1] for name in names})
+        printed = self.lint(names)[1]
+        self.assertRegex(printed, "code/divide.cpp.*clang-analyzer-core.DivideZero")
+        self.assertRegex(printed, "code/null.h.*modernize-use-nullptr")
 
     def test_a_missing_tool_fails(self):
         with mock.patch.dict(os.environ, PATH=str(self.scratch)):
