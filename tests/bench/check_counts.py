@@ -4,12 +4,15 @@
     check_counts.py COUNTS                 messages and allocations, from a plain run
     check_counts.py COUNTS --instructions  instructions, counted by valgrind's callgrind
 
+Instruction ceilings belong to one compiler; --gcc MAJOR names the g++ that built COUNTS.
+
 COUNTS is the program built from counts.cpp. Each workload of ceilings.json runs with its amount of
 work and with twice that; the difference is what one entry costs once everything is under way, and
 the start of the program cancels out. All three numbers repeat from run to run, however busy the
 machine is, so a failure is a change of the code. Time is never looked at.
 
-Exit status: 0 all within their ceilings, 1 something is not, 2 it could not be measured.
+Exit status: 0 all within their ceilings, 1 something is not, 2 it could not be measured,
+77 there are no instruction ceilings for this compiler.
 """
 
 import argparse
@@ -58,11 +61,11 @@ def counts_for_one(program, workload, count):
     return {name: (twice[name] - once[name]) / amount for name in once}
 
 
-def check(workload, measured):
+def check(workload, measured, compiler):
     """Prints each number beside its ceiling; returns the sentences about those above."""
     complaints = []
     for name, value in measured.items():
-        ceiling = workload[name]
+        ceiling = workload[name][compiler] if name == "instructions" else workload[name]
         print(f"{workload['name']:16} {name:13} {value:10.4f}   at most {ceiling}")
         if value > ceiling:
             complaints.append(
@@ -77,13 +80,21 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     parser.add_argument("program", metavar="COUNTS", help="the program built from counts.cpp")
     parser.add_argument("--instructions", action="store_true", help="count with callgrind")
+    parser.add_argument("--gcc", type=int, default=12, metavar="MAJOR",
+                        help="version of the g++ that built COUNTS (default: 12)")
     options = parser.parse_args()
+    compiler = f"g++ {options.gcc}"
+    workloads = json.loads(CEILINGS.read_text(encoding="utf-8"))["workloads"]
+    if options.instructions and compiler not in workloads[0]["instructions"]:
+        print(f"skipped: {CEILINGS.name} has no instruction ceilings for {compiler}")
+        return 77
     count = instruction_counts if options.instructions else plain_counts
 
     complaints = []
     try:
-        for workload in json.loads(CEILINGS.read_text(encoding="utf-8"))["workloads"]:
-            complaints += check(workload, counts_for_one(options.program, workload, count))
+        for workload in workloads:
+            measured = counts_for_one(options.program, workload, count)
+            complaints += check(workload, measured, compiler)
     except CannotMeasure as error:
         print(error, file=sys.stderr)
         return 2
