@@ -18,6 +18,13 @@ import unittest
 RAFT = os.path.abspath(sys.argv[1])
 
 
+def handles_interrupts(process):
+    """Whether the process has installed its handler for SIGINT."""
+    with open(f"/proc/{process.pid}/status", encoding="utf-8") as status:
+        caught = next(line for line in status if line.startswith("SigCgt:"))
+    return int(caught.split()[1], 16) >> (signal.SIGINT - 1) & 1
+
+
 class Campaign(unittest.TestCase):
     def setUp(self):
         self.folder = tempfile.mkdtemp()
@@ -111,7 +118,8 @@ class Campaign(unittest.TestCase):
     def test_an_interrupt_ends_it_with_the_table_so_far(self):
         process = subprocess.Popen([RAFT, "campaign", "--seeds", "1000000"], cwd=self.folder,
                                    stdout=subprocess.PIPE, encoding="utf-8")
-        time.sleep(0.5)
+        while process.poll() is None and not handles_interrupts(process):
+            time.sleep(0.01)
         process.send_signal(signal.SIGINT)
         out, _ = process.communicate(timeout=60)
         self.assertEqual(process.returncode, 130)

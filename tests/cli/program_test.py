@@ -182,10 +182,10 @@ class Program(unittest.TestCase):
                                    cwd=self.folder, stdin=follower, stdout=follower,
                                    stderr=follower, env={**os.environ, "NO_COLOR": "1"})
         os.close(follower)
-        said = self.until_quiet(leader, 20, b" seeds, 0 failed")
+        said = self.read_until(leader, b" seeds, 0 failed")
         running.send_signal(signal.SIGINT)
-        said += self.until_quiet(leader, 20, b"none has failed.")
-        self.assertEqual(running.wait(timeout=20), 130)
+        said += self.read_until(leader, b"none has failed.")
+        self.assertEqual(running.wait(timeout=60), 130)
         os.close(leader)
         self.assertRegex(said, r"\r\x1b\[KInterrupted: \d+ of 1000000 seeds of long.raft, and none "
                                r"has failed\.")
@@ -524,7 +524,7 @@ class Program(unittest.TestCase):
         running.stdout.readline()
         running.stdout.close()
         self.assertEqual(running.stderr.read(), b"")
-        self.assertIn(running.wait(timeout=20), (-signal.SIGPIPE, 0, 1))
+        self.assertIn(running.wait(timeout=60), (-signal.SIGPIPE, 0, 1))
         running.stderr.close()
 
     def test_a_reader_that_goes_away_is_no_trouble_where_that_signal_is_ignored(self):
@@ -687,10 +687,10 @@ class Program(unittest.TestCase):
             running = subprocess.Popen([RAFT, "shell"], stdin=follower, stdout=out,
                                        stderr=follower, env={**os.environ, "TERM": "xterm"})
         os.close(follower)
-        said = self.until_quiet(leader, 10, b"raft> ")
+        said = self.read_until(leader, b"raft> ")
         os.write(leader, b"timeout S2\rquit\r")
-        said += self.until_quiet(leader, 3)
-        running.wait(timeout=20)
+        said += self.read_until(leader)
+        running.wait(timeout=60)
         os.close(leader)
         self.assertIn("raft> ", said)
         self.assertNotIn("stands for election", said)
@@ -889,11 +889,11 @@ class Program(unittest.TestCase):
                                    stdout=follower, stderr=follower,
                                    env={**os.environ, "TERM": "xterm", "NO_COLOR": "1"})
         os.close(follower)
-        said = self.until_quiet(leader, 20, b" entries.\r\n")
-        said += self.until_quiet(leader, 20, b" MB, ")
+        said = self.read_until(leader, b" entries.\r\n")
+        said += self.read_until(leader, b" MB, ")
         running.send_signal(signal.SIGINT)
-        said += self.until_quiet(leader, 20)
-        self.assertEqual(running.wait(timeout=20), 3)
+        said += self.read_until(leader)
+        self.assertEqual(running.wait(timeout=60), 3)
         os.close(leader)
         self.assertRegex(said, r"\r\x1b\[K[\d,]+ states, [\d,]+ waiting, depth \d+, .* MB, \d+ s")
         self.assertRegex(said, r"\r\x1b\[KNot exhausted: interrupted")
@@ -974,7 +974,7 @@ class Program(unittest.TestCase):
         while not self.members():
             time.sleep(0.01)
         running.send_signal(signal.SIGINT)
-        running.communicate(timeout=20)
+        running.communicate(timeout=60)
         self.assertEqual(running.returncode, 130)
         self.assertEqual(self.members(), [])
         self.assertEqual(self.files(), [])
@@ -1002,8 +1002,8 @@ class Program(unittest.TestCase):
         running = subprocess.Popen([RAFT, *arguments], stdin=follower, stdout=follower,
                                    stderr=follower, cwd=self.folder, env=env)
         os.close(follower)
-        text = self.until_quiet(leader, 5)
-        running.wait(timeout=20)
+        text = self.read_until(leader)
+        running.wait(timeout=60)
         os.close(leader)
         return text
 
@@ -1012,22 +1012,23 @@ class Program(unittest.TestCase):
         if child == 0:
             os.environ["TERM"] = "xterm"
             os.execv(RAFT, [RAFT, "shell"])
-        text = self.until_quiet(terminal, 10, b"raft> ")
+        text = self.read_until(terminal, b"raft> ")
         for turn in turns:
             os.write(terminal, turn)
-            text += self.until_quiet(terminal, 3)
+            # A finished or cancelled line gets a new prompt; an unfinished one is only echoed.
+            text += self.read_until(terminal, b"raft> " if turn[-1:] in b"\r\x03" else turn)
         os.waitpid(child, 0)
         os.close(terminal)
         return text
 
-    def until_quiet(self, terminal, seconds, enough=None):
-        """What the terminal shows until it ends, is quiet for a while, or has shown enough."""
+    def read_until(self, terminal, enough=None):
+        """The terminal's output until it contains `enough` or the program exits."""
         seen = b""
-        end = time.monotonic() + seconds
+        end = time.monotonic() + 60
         while time.monotonic() < end:
             if enough and enough in seen:
                 break
-            if not select.select([terminal], [], [], 0.5 if seen else seconds)[0]:
+            if not select.select([terminal], [], [], 60)[0]:
                 break
             try:
                 piece = os.read(terminal, 65536)
