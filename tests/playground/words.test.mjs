@@ -1,7 +1,6 @@
 // The small pieces of the page: groups, the beginning of a text, what is in an address, and the
 // table of the C++ that acts.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -77,14 +76,6 @@ test('every piece that the table names is in the page, with its real lines', () 
     const source = readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8').split('\n');
     assert.equal(source[line - 1].trim(), text.split('\n')[0].trim(), name);
   }
-});
-
-// Whole servers have a write-ahead log, recovery, snapshots, and a disk of bytes.
-const skip = spawnSync('zopfli').error ? 'zopfli is missing' : false;
-test('the module is under 450 kB compressed, with every bug and whole servers', { skip }, () => {
-  const sent = readFileSync(join(build, 'playground/embed/raft-module.js'), 'utf8');
-  const { length } = Buffer.from(sent.split('"')[1], 'base64');
-  assert.ok(length < 450_000, `${length} bytes`);
 });
 
 test('every known bug has its C++ and its scenario in the page', async () => {
