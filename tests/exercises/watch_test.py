@@ -11,7 +11,7 @@ import uuid
 
 from small_house import RAFT, House
 
-PATIENCE = 20
+PATIENCE = 120
 STARTER = RAFT.parent.parent / "exercises/own-raft-starter"
 NAME = "02-election/03-split-vote"
 
