@@ -13,6 +13,7 @@ BOOK = BUILD / "book"
 sys.path.insert(0, str(ROOT / "docs/_ext"))
 
 import furo  # noqa: E402
+import headers  # noqa: E402
 from furo_repair import repaired  # noqa: E402
 
 project = "A book that runs"
@@ -21,10 +22,10 @@ copyright = author
 language = "en"
 
 extensions = ["made_into", "myst_parser", "breathe", "sphinx_copybutton", "listing", "scenario",
-              "headers", "doxygen_repair", "boxes", "prediction", "command", "clauses",
+              "headers", "reference_xml", "boxes", "prediction", "command", "clauses",
               "reactions", "house", "reading", "exercises", "playground", "trial", "epub_order",
               "terms", "runs", "figures", "numbered", "light_pages", "picture", "one_page",
-              "excerpts", "reports"]
+              "excerpts", "reports", "tuning"]
 for_epub = tags.has("for_epub")  # noqa: F821, Sphinx provides it
 bound = for_epub or tags.has("for_pdf")  # noqa: F821, between covers, and read in order
 root_doc = "docs/epub" if bound else "docs/index"
@@ -42,8 +43,9 @@ myst_heading_anchors = 3
 
 primary_domain = "cpp"
 highlight_language = "text"  # listings say that they are C++
-breathe_projects = {"raft": str(BOOK / "doxygen/xml")}
-breathe_default_project = "raft"
+doxygen_xml = str(BOOK / "doxygen/xml")
+breathe_projects = {folder: str(BOOK / "reference" / folder)
+                    for folder in headers.folders(ROOT / "docs/reference")}
 breathe_domain_by_extension = {"h": "cpp"}
 breathe_show_include = False
 

@@ -8,7 +8,6 @@ leaves out what is private, what every value type has and no reader looks up (it
 """
 
 import re
-from pathlib import Path
 from xml.etree import ElementTree
 
 GROUPED = re.compile(r"(?<=\d) ?'(?=\d)")
@@ -75,7 +74,7 @@ def give_to_headers(namespace, headers):
 
 
 def repair(trees):
-    """Repairs these trees, all that Doxygen has written."""
+    """Repairs these trees, which must include those of all headers and namespaces."""
     definitions = [found for tree in trees for found in tree.getroot().findall("compounddef")]
     headers = {definition.find("location").get("file"): definition
                for definition in definitions if definition.get("kind") == "file"}
@@ -86,22 +85,3 @@ def repair(trees):
         leave_out(definition)
         join_digits(definition)
         join_quotations(definition)
-
-
-def on_builder_inited(app):
-    """Once: Doxygen writes its XML anew when a header has changed."""
-    folder = Path(app.config.breathe_projects["raft"])
-    done = folder / "repaired"
-    if done.exists() or "docs/reference" in app.config.exclude_patterns:
-        return
-    files = {page: ElementTree.parse(page) for page in sorted(folder.glob("*.xml"))
-             if page.name not in ("index.xml", "Doxyfile.xml")}
-    repair(files.values())
-    for page, tree in files.items():
-        tree.write(page, encoding="utf-8", xml_declaration=True)
-    done.touch()
-
-
-def setup(app):
-    app.connect("builder-inited", on_builder_inited)
-    return {"parallel_read_safe": True, "parallel_write_safe": True}

@@ -139,7 +139,7 @@ def entries(env):
     entry has it."""
     if not hasattr(env, "raft_entries"):
         by_name, short = {}, {}
-        for name, _, _, docname, anchor_, _ in env.get_domain("cpp").get_objects():
+        for name, docname, anchor_ in env.raft_objects:
             if docname.startswith("docs/reference/"):
                 by_name[name] = (docname, anchor_)
                 short.setdefault(name.split("::")[-1], set()).add(name)
@@ -227,8 +227,7 @@ def link_back(app, doctree, docname):
     if not docname.startswith("docs/reference/"):
         return
     known = explained(app.env)
-    names = {anchor_: name for name, _, _, doc, anchor_, _ in
-             app.env.get_domain("cpp").get_objects() if doc == docname}
+    names = {anchor_: name for name, doc, anchor_ in app.env.raft_objects if doc == docname}
     for signature in doctree.findall(addnodes.desc_signature):
         name = next((names[i] for i in signature["ids"] if i in names), None)
         if name in known:
@@ -243,10 +242,25 @@ def shown_in(app, docname, target, anchor_):
     return line
 
 
+# ---- keeping the links current
+
+def on_updated(app, env):
+    """Collects the C++ declarations once for all pages. If a link target has changed, returns the
+    pages to write again, since Sphinx itself writes only those that it has read again."""
+    env.raft_objects = [(name, docname, anchor_) for name, _, _, docname, anchor_, _
+                        in env.get_domain("cpp").get_objects()]
+    vars(env).pop("raft_entries", None)
+    before = getattr(env, "raft_link_targets", None)
+    env.raft_link_targets = (set(env.raft_objects), explained(env),
+                             {name: title.astext() for name, title in env.titles.items()})
+    return [] if env.raft_link_targets == before else sorted(env.found_docs)
+
+
 def setup(app):
     app.add_node(code_listing, html=(visit_listing, None))
     app.add_directive("listing", Listing)
     app.connect("env-purge-doc", purge)
     app.connect("env-merge-info", merge)
+    app.connect("env-updated", on_updated)
     app.connect("doctree-resolved", link_back)
     return {"parallel_read_safe": True, "parallel_write_safe": True}

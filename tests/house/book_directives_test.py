@@ -477,7 +477,7 @@ class Headers(unittest.TestCase):
                 (Path(folder) / "node" / name).touch()
             shown = headers.expand("# The frame\n\n%headers node\n", Path(folder))
         self.assertLess(shown.index("## node/a.h"), shown.index("## node/b.h"))
-        self.assertIn("```{doxygenfile} node/a.h\n```", shown)
+        self.assertIn("```{doxygenfile} node/a.h\n:project: node\n```", shown)
         self.assertNotIn("a.cpp", shown)
 
 
