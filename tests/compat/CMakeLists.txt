@@ -96,7 +96,12 @@ add_test(NAME compat.own-raft-starter COMMAND compat-own-raft-starter --level 1)
 set_tests_properties(compat.own-raft-starter PROPERTIES
   PASS_REGULAR_EXPRESSION "\"passed\":false[^\n]*\"runs\":")
 
-compat_own_raft(own-raft-election ${CMAKE_CURRENT_SOURCE_DIR}/programs/own-raft)
+# A reader's Raft that implements elections, which is enough for the first three levels.
+file(CONFIGURE OUTPUT election/own_raft.h CONTENT [[
+#include "7a99c81/election_only.h"
+namespace raft { using OwnRaft = ElectionOnly; }
+]])
+compat_own_raft(own-raft-election ${CMAKE_CURRENT_BINARY_DIR}/election)
 foreach(level 1 2 3)
   add_test(NAME compat.own-raft-level-${level} COMMAND compat-own-raft-election --level ${level})
 endforeach()
