@@ -6,10 +6,11 @@
 // Exit status: 0 within the limit, 1 over it, 2 bad usage, 77 zopfli is missing.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const limit = 450_000;
-const checkout = fileURLToPath(new URL('../..', import.meta.url));
+const sources = fileURLToPath(new URL('../../code/', import.meta.url));
 
 function fail(status, message) {
   console.error(message);
@@ -21,8 +22,9 @@ const file = process.argv[2];
 if (!existsSync(file)) fail(2, `${file} is missing. Build the target playground-published.`);
 
 // An absolute path would make the size depend on where the repository was cloned.
-if (readFileSync(file).includes(`${checkout}code/`)) {
-  fail(1, `${file} contains the path ${checkout}. Compile it with -ffile-prefix-map.`);
+const bytes = readFileSync(file);
+for (const path of [sources, `${dirname(resolve(file))}/`]) {
+  if (bytes.includes(path)) fail(1, `${file} contains ${path}. Compile with -ffile-prefix-map.`);
 }
 
 // The same compression as in code/playground/assemble.py.
