@@ -1,15 +1,20 @@
 // A quick check that the pages work in a browser. `./learn test browser` runs the full suites.
 
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { test } from 'node:test';
 
-import { elected, inBook, inPlayground, press, settled } from './pages.mjs';
+import {
+  book, elected, inBook, inPlayground, noBook, noPlayground, press, settled, visit,
+} from './pages.mjs';
 
 const still = { reducedMotion: 'reduce' };
 
-inBook('the front page loads its cluster', 'docs/index.html', still, async (page) => {
-  await page.waitForSelector('.raft-trial[data-state=ready]');
-  assert.equal(await page.locator('.raft-trial .ring .server').count(), 5);
-});
+test('the front page loads its cluster', { skip: noBook || noPlayground }, () =>
+  visit(join(book, 'docs/index.html'), { under: book, ...still }, async (page) => {
+    await page.waitForSelector('.raft-trial[data-state=ready]');
+    assert.equal(await page.locator('.raft-trial .ring:visible .server').count(), 5);
+  }));
 
 inBook('a chapter draws its figure', 'chapters/02-election/chapter.html', still, async (page) => {
   const figure = page.locator('#scenario-02-election-first-leader .figure');
