@@ -96,7 +96,7 @@ void a_mutant_replaces_a_part() {
 }  // namespace
 }  // namespace raft
 
-int main() {
+int main() {  // NOLINT(bugprone-exception-escape): an exception should fail the test
   raft::a_host_steps_and_clones();
   raft::variants_leave_out_a_rule();
   raft::a_mutant_replaces_a_part();
