@@ -4,3 +4,4 @@
 
 #include "invariants/relabelled_digest.h"
 #include "node/node.h"
+#include "simulation/input.h"

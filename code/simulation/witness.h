@@ -3,6 +3,7 @@
 /// Forwarding header: new code should include invariants/observer.h.
 
 #include "invariants/observer.h"
+#include "simulation/input.h"
 
 namespace raft {
 

@@ -4,3 +4,4 @@
 
 #include "bugs/log_matching.h"
 #include "node/node.h"
+#include "simulation/input.h"

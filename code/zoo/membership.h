@@ -4,3 +4,4 @@
 
 #include "bugs/membership.h"
 #include "node/node.h"
+#include "simulation/input.h"

@@ -4,3 +4,4 @@
 
 #include "bugs/terms.h"
 #include "node/node.h"
+#include "simulation/input.h"

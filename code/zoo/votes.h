@@ -4,3 +4,4 @@
 
 #include "bugs/votes.h"
 #include "node/node.h"
+#include "simulation/input.h"
