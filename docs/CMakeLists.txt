@@ -19,9 +19,10 @@ add_custom_command(
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   COMMENT "Reading the headers' documentation"
   VERBATIM)
+# No -j: parallel Sphinx copies its environment between processes, and each has its own caches.
 add_custom_target(book
   COMMAND ${CMAKE_COMMAND} -E env RAFT_BUILD=${CMAKE_BINARY_DIR}
-          ${SPHINX} -q -W --keep-going -j 2 -b html -c docs -d ${BOOK}/doctrees . ${BOOK}/html
+          ${SPHINX} -q -W --keep-going -b html -c docs -d ${BOOK}/doctrees . ${BOOK}/html
   COMMAND /usr/bin/python3 tests/house/links.py ${BOOK}/html
   DEPENDS ${BOOK}/doxygen/xml/index.xml
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}

@@ -87,8 +87,10 @@ class Listing(SphinxDirective):
             one["classes"] = ["listing-notes"]
         box += ([says] if says.children else []) + notes
         for name, (_, line) in zip(names, pieces):
-            listings(self.env)[path.lstrip("/"), name] = (
-                self.env.docname, anchor(path, name), enclosing_type(text, line))
+            key, docname = (path.lstrip("/"), name), self.env.docname
+            # The last page that shows a piece wins, in whatever order the pages are read.
+            if listings(self.env).get(key, ("",))[0] <= docname:
+                listings(self.env)[key] = (docname, anchor(path, name), enclosing_type(text, line))
         return [box]
 
     def code(self, code, notes):
@@ -217,7 +219,8 @@ def in_parts(code, node, folded):
 def explained(env):
     """For the full name of a type or function: the listing that shows it."""
     found = {}
-    for (path, name), (docname, anchor_, inside) in listings(env).items():
+    in_page_order = sorted(listings(env).items(), key=lambda listing: listing[1][0])
+    for (path, name), (docname, anchor_, inside) in in_page_order:
         around = inside.split(" ")[-1] + "::" if inside else ""
         found.setdefault(f"raft::{around}{name}", (docname, anchor_))
     return found

@@ -5,6 +5,7 @@ as a server (S2), an entry of its log (S2 #3), or the last message sent on a lin
 
 import json
 import re
+from functools import lru_cache
 
 from figures import run_in
 
@@ -15,19 +16,26 @@ class NoSuchMoment(Exception):
     """The message says what there is instead."""
 
 
+@lru_cache(maxsize=4)  # A chapter names many moments of one run in a row.
+def parsed(page):
+    """The events of the run, and the lines of its transcript."""
+    run = run_in(page)
+    events = [json.loads(line) for line in run["trace"].splitlines()[1:] if line]
+    return events, run["told"].splitlines()
+
+
 def event_at(named, page):
     """The number of the last event at that time, or of the first one told with these words; `page`
     is the player's page of the run."""
-    run = run_in(page)
-    events = [json.loads(line) for line in run["trace"].splitlines()[1:] if line]
+    events, told = parsed(page)
     time = TIME.fullmatch(named)
-    return at_time(time[1], events) if time else told_as(named, run["told"].splitlines(), events)
+    return at_time(time[1], events) if time else told_as(named, told, events)
 
 
 def selected(named, page, number):
     """What an address (code/drawing/moment.js) calls this thing, which is there after so many
     events."""
-    events = [json.loads(line) for line in run_in(page)["trace"].splitlines()[1 : number + 1]]
+    events = parsed(page)[0][:number]
     form = re.fullmatch(r"(S\d+)(?:->(S\d+)| #(\d+))?", named)
     if not form:
         raise NoSuchMoment(f"'{named}' is no server (S2), entry (S2 #3) or message (S1->S2)")

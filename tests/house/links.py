@@ -7,6 +7,7 @@ anything.
 
 import re
 import sys
+from functools import cache
 from html.parser import HTMLParser
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
@@ -17,13 +18,15 @@ FETCHED = {"img": "src", "script": "src", "link": "href", "iframe": "src", "sour
 HARMLESS_LINKS = {"canonical", "prev", "next", "index", "search", "author"}
 
 SCENARIO = re.compile(r"[tz]=[\w-]+$")  # behind the playground's address: a text, and no place
+# Most tags are these. They are neither links nor anchors, and parsing them is slow.
+PLAIN_SPAN = re.compile(r'<span class="[^"]*">|</span>')
 
 
 class Page(HTMLParser):
     def __init__(self, text):
         super().__init__()
         self.anchors, self.links, self.fetched = set(), [], []
-        self.feed(text)
+        self.feed(PLAIN_SPAN.sub("", text))
 
     def handle_starttag(self, tag, attributes):
         has = dict(attributes)
@@ -39,6 +42,15 @@ def is_remote(address):
     return urlsplit(address).scheme in ("http", "https") or address.startswith("//")
 
 
+@cache  # Every page has the same links in its navigation.
+def located(folder, relative):
+    """The file that a link from this folder leads to, and whether it exists."""
+    target = (folder / unquote(relative)).resolve()
+    if target.is_dir():
+        target /= "index.html"
+    return target, target.exists()
+
+
 def complaints(folder):
     files = {path.resolve(): None for path in folder.rglob("*.html")}
     for path in files:
@@ -48,14 +60,12 @@ def complaints(folder):
         for address in page.fetched:
             if is_remote(address):
                 yield f"{here}: fetches {address}"
-        for address in page.links + page.fetched:
+        for address in {*page.links, *page.fetched}:
             parts = urlsplit(address)
             if parts.scheme or address.startswith("//"):
                 continue
-            target = (path.parent / unquote(parts.path)).resolve() if parts.path else path
-            if target.is_dir():
-                target /= "index.html"
-            if not target.exists():
+            target, exists = located(path.parent, parts.path) if parts.path else (path, True)
+            if not exists:
                 yield f"{here}: {address} leads nowhere"
             elif parts.fragment and files.get(target) and not SCENARIO.match(parts.fragment):
                 if unquote(parts.fragment) not in files[target].anchors:
