@@ -1,8 +1,8 @@
 """Runs clang-tidy on new sources and headers, with flags derived from the g++ unity build.
 
 Most of clang-tidy's time goes into the library headers that every file includes, so files with
-equal flags share a translation unit. This has two costs: misc-unused-using-decls reports nothing,
-and the static analyzer follows a function in a header only from a new source that calls it.
+the same include path share a translation unit. This has two costs: misc-unused-using-decls reports
+nothing, and the static analyzer enters a function in a header only from a new source that calls it.
 """
 
 import json
@@ -10,7 +10,7 @@ import os
 import re
 import shlex
 import tempfile
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Hashable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
@@ -21,15 +21,16 @@ DIAGNOSTIC = re.compile(r"^(?=\S.*:\d+:\d+: (?:warning|error): )", re.MULTILINE)
 COMPILE_ERROR = "[clang-diagnostic-error]"
 # With its default limit of 225,000 nodes per function, the analyzer takes minutes on one test file.
 ANALYZER_LIMIT = ("-Xclang", "-analyzer-config", "-Xclang", "max-nodes=10000")
+# A forwarding header declares nothing, so only these checks can apply to it.
+INCLUDE_CHECKS = "--checks=-*,bugprone-suspicious-include,readability-duplicate-include"
 
 Flags = tuple[str, ...]
 
 
 def portable_flags(command: str) -> Flags:
     """Keeps what decides how a file parses. Drops g++'s warnings and precompiled headers."""
-    words = shlex.split(command)
-    return tuple(word for previous, word in zip(["", *words], words) if previous == "-isystem"
-                 or word.startswith(("-D", "-U", "-I", "-isystem", "-std=")))
+    words = shlex.split(command.replace(" -isystem ", " -isystem"))
+    return tuple(word for word in words if word.startswith(("-D", "-U", "-I", "-isystem", "-std=")))
 
 
 def read_database(root: Path) -> dict[Path, Flags]:
@@ -59,8 +60,16 @@ def flags_for(file: Path, database: dict[Path, Flags]) -> Flags:
     return tuple(flag for flag in flags if file.suffix != ".c" or not flag.startswith("-std="))
 
 
-def tidy(root: Path, files: Sequence[Path], flags: Flags, checked: set[Path]) -> str:
+def is_forwarding_header(file: Path) -> bool:
+    return file.suffix == ".h" and all(re.match(rb"\s*(#include|#pragma|//|$)", line)
+                                       for line in file.read_bytes().splitlines())
+
+
+def tidy(root: Path, files: Sequence[Path], checked: Mapping[Path, Flags]) -> str:
     """Checks `files` as one translation unit. Returns the findings in any `checked` file."""
+    flags = dict.fromkeys(flag for file in files for flag in checked[file])
+    checks = [INCLUDE_CHECKS] if all(map(is_forwarding_header, files)) else []
+    names = "|".join(re.escape(file.name) for file in checked)
     with tempfile.TemporaryDirectory() as scratch:
         # The analyzer looks into included sources only if the unit's name has "UnifiedSource".
         unit = Path(scratch, "UnifiedSource.c" if files[0].suffix == ".c" else "UnifiedSource.cpp")
@@ -68,15 +77,15 @@ def tidy(root: Path, files: Sequence[Path], flags: Flags, checked: set[Path]) ->
                         encoding="utf-8")
         # Programs that use the installed library include "raft/node/node.h".
         Path(scratch, "raft").symlink_to(root / "code")
-        names = "|".join(re.escape(file.name) for file in checked)
-        result = run(["clang-tidy-19", "--quiet", f"--config-file={CONFIG}",
+        result = run(["clang-tidy-19", "--quiet", f"--config-file={CONFIG}", *checks,
                       f"--header-filter=/({names})$", unit, "--",
                       "-w", *ANALYZER_LIMIT, *flags, f"-I{scratch}"], root)
         diagnostics = DIAGNOSTIC.split(result.stdout)[1:]
         if not diagnostics or result.returncode < 0:
             return failure(result)
-        if COMPILE_ERROR in result.stdout and len(files) > 1:  # their names may clash
-            return "\n".join(filter(None, (tidy(root, [file], flags, checked) for file in files)))
+        if COMPILE_ERROR in result.stdout and len(files) > 1:  # names in two files may clash
+            halves = files[:len(files) // 2], files[len(files) // 2:]
+            return "\n".join(tidy(root, half, checked) for half in halves).strip()
         # A compile error counts wherever it is, because it leaves the new file unchecked.
         return "".join(text for text in diagnostics if COMPILE_ERROR in text
                        or (root / re.split(r":\d+:\d+: ", text)[0]).resolve() in checked).strip()
@@ -84,9 +93,11 @@ def tidy(root: Path, files: Sequence[Path], flags: Flags, checked: set[Path]) ->
 
 def jobs(root: Path, names: Sequence[str], _: Path) -> list[Callable[[], str]]:
     database = read_database(root)
-    files = [root / name for name in names]
-    units: dict[tuple[Flags, Path | None], list[Path]] = {}
-    for file in files:
+    checked = {root / name: flags_for(root / name, database) for name in names}
+    units: dict[Hashable, list[Path]] = {}
+    for file, flags in checked.items():
         alone = file.suffix == ".c" or b"int main(" in file.read_bytes()
-        units.setdefault((flags_for(file, database), file if alone else None), []).append(file)
-    return [partial(tidy, root, unit, flags, set(files)) for (flags, _alone), unit in units.items()]
+        include_path = tuple(flag for flag in flags if flag.startswith("-I"))
+        key = file if alone else (include_path, is_forwarding_header(file))
+        units.setdefault(key, []).append(file)
+    return [partial(tidy, root, files, checked) for files in units.values()]

@@ -24,6 +24,7 @@ BAD = {
     "code/null.cpp": ("clang-tidy", UNTIDY),
     "code/null.h": ("clang-tidy", UNTIDY),
     "code/divide.cpp": ("clang-tidy", "int divide(int n) { return n == 0 ? 1 / n : 0; }\n"),
+    "code/twice.h": ("clang-tidy", '#include "old.h"\n// Again.\n#include "old.h"\n'),
     "code/dangling.h": ("clang-tidy", '#include "absent.h"\n'),
     "tests/null_test.cpp": ("clang-tidy", UNTIDY),
     "tools/unused.py": ("flake8", "import os\n"),
