@@ -121,10 +121,10 @@ def main() -> int:
         for batch in (header_units, units):
             passed += pool.map(lambda unit: check(unit, options.compiler, headers), batch)
 
-    version = subprocess.check_output([*options.compiler, "-dumpfullversion"], text=True).strip()
+    version = subprocess.check_output([*options.compiler, "-dumpfullversion"], encoding="utf-8")
     sources = {source for unit in units for source in unit.sources}
     failed = passed.count(False)
-    print(f"g++ {version}: {len(sources)} sources in {len(units)} units, {failed} failed")
+    print(f"g++ {version.strip()}: {len(sources)} sources in {len(units)} units, {failed} failed")
     return 1 if failed else 0
 
 
