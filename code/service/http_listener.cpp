@@ -206,8 +206,8 @@ class Connection final : public HttpAnswer, public std::enable_shared_from_this<
       still_heard_ = parting_bytes;
       return write_whole(431, "text/plain", "the header is too large\n");
     }
-    static const auto& of_http = http::make_error_code(http::error::bad_method).category();
-    if (error.category() != of_http || error == http::error::end_of_stream ||
+    static const auto of_http = http::make_error_code(http::error::bad_method);
+    if (error.category() != of_http.category() || error == http::error::end_of_stream ||
         error == http::error::partial_message) {
       return hang_up();
     }
