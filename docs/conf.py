@@ -22,7 +22,7 @@ copyright = author
 language = "en"
 
 extensions = ["made_into", "myst_parser", "breathe", "sphinx_copybutton", "listing", "scenario",
-              "headers", "reference_xml", "boxes", "prediction", "command", "clauses",
+              "headers", "reference_xml", "boxes", "prediction", "command", "clauses", "furo_repair",
               "reactions", "house", "reading", "exercises", "playground", "trial", "epub_order",
               "terms", "runs", "figures", "numbered", "light_pages", "picture", "one_page",
               "excerpts", "reports", "tuning"]

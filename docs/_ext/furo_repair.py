@@ -1,11 +1,16 @@
 """Debian's Furo 2022.12.07 is packaged with three faults: its script is an ES module that is loaded
 as a classic script, its style sheet imports another from an absolute path, and the colours for
 systems in dark mode are missing. `repaired` writes copies without the faults; a later static path
-overrides the theme's own files."""
+overrides the theme's own files.
 
+Debian's Furo 2024.08.06 lacks the same colours. It loads the script as a module, which browsers
+refuse for a page opened from a file, and the script logs to the console on every scroll."""
+
+import re
 from pathlib import Path
 
-IMPORT = 'import Gumshoe from "./gumshoe-patched.js";'
+IMPORT = re.compile(r'import (\* as )?Gumshoe from "./gumshoe-patched.js";')
+SCROLL_LOG = re.compile(r"console\.log\(`headerTop.*")
 NORMALIZE_IMPORT = "@import url(/javascript/normalize.css/normalize.css);"
 NORMALIZE = Path("/usr/share/nodejs/normalize.css/normalize.css")
 
@@ -14,7 +19,7 @@ def repaired(theme, out):
     """The static paths to add: [out], or none if this Furo has not these faults."""
     static = theme / "theme/furo/static"
     script = (static / "scripts/furo.js").read_text(encoding="utf-8")
-    if IMPORT not in script:
+    if not IMPORT.search(script):
         return []
     gumshoe = (static / "scripts/gumshoe-patched.js").read_text(encoding="utf-8")
     write(out / "scripts/furo.js", classic_script(script, gumshoe))
@@ -25,7 +30,7 @@ def repaired(theme, out):
 
 
 def classic_script(script, gumshoe):
-    body = script.replace(IMPORT, "")
+    body = SCROLL_LOG.sub("", IMPORT.sub("", script))
     return f"{gumshoe}\n;(function () {{\nconst Gumshoe = window.Gumshoe;\n{body}\n}})();\n"
 
 
@@ -40,3 +45,14 @@ def with_dark_colours(css):
 def write(path, text):
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(text, encoding="utf-8")
+
+
+def load_as_classic_script(_app, _page, _template, context, _doctree):
+    for script in context.get("script_files", ()):
+        if str(getattr(script, "filename", "")).endswith("scripts/furo.js"):
+            script.attributes.pop("type", None)
+
+
+def setup(app):
+    app.connect("html-page-context", load_as_classic_script)
+    return {"parallel_read_safe": True, "parallel_write_safe": True}

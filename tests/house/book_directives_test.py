@@ -555,6 +555,11 @@ class FuroRepair(unittest.TestCase):
         self.assertIn('@media (prefers-color-scheme: dark) {\n@media not print { '
                       'body[data-theme="auto"] { x: y } }\n}\n', furo_repair.with_dark_colours(css))
 
+    def test_the_import_of_either_debian_release_is_removed(self):
+        for name in ("Gumshoe", "* as Gumshoe"):
+            script = f'import {name} from "./gumshoe-patched.js";\nmain();'
+            self.assertNotIn("import", furo_repair.classic_script(script, ""))
+
 
 if __name__ == "__main__":
     unittest.main()
