@@ -30,10 +30,10 @@ set_tests_properties(compat.headers PROPERTIES ENVIRONMENT
 
 # ---- programs
 
-# compat_program(NAME SOURCE...). Frozen sources cannot be fixed, so warnings are not errors.
+# compat_program(NAME SOURCE...). Frozen sources cannot be fixed, so their warnings are off.
 function(compat_program name)
   add_executable(compat-${name} EXCLUDE_FROM_ALL ${ARGN})
-  target_compile_options(compat-${name} PRIVATE -O0 -Wno-error)
+  target_compile_options(compat-${name} PRIVATE -O0 -w)
   set_target_properties(compat-${name} PROPERTIES
     RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR} UNITY_BUILD OFF)
   add_dependencies(compat-programs compat-${name})
