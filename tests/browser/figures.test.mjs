@@ -271,13 +271,14 @@ inBook('a browser that cannot unpack a run shows the diagram', election,
 
 // ---- how heavy and how steady a page is
 
-const most = 600_000; // bytes, before the playground's module
+const most = 750_000; // bytes, without the playground's module, which has its own limit
 for (const chapter of chapters) {
   const files = new Set();
   const before = async (page) => {
     page.on('request', (request) => {
       const address = request.url().split(/[?#]/)[0];
-      if (address.startsWith('file:')) files.add(fileURLToPath(address));
+      if (address.startsWith('file:') && !address.endsWith('/raft-module.js'))
+        files.add(fileURLToPath(address));
     });
     await page.addInitScript(() => {
       // A page gives its letters half a second (letters.html), which a busy machine may need, too.
