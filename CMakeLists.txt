@@ -9,11 +9,17 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 if(PROJECT_IS_TOP_LEVEL)
   set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
   set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
+  # Warnings are recorded, and the test build.warnings fails on them.
+  set(CMAKE_CXX_COMPILER_LAUNCHER sh ${PROJECT_SOURCE_DIR}/tests/warnings/record-warnings.sh)
   find_program(CCACHE ccache)
   if(CCACHE)
-    set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
+    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
   endif()
-  add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion -Werror)
+  add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion)
+  option(RAFT_WERROR "Stop the build at the first compiler warning" OFF)
+  if(RAFT_WERROR)
+    add_compile_options(-Werror)
+  endif()
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # g++ 12 sees overlapping copies in std::string's operator+ that are not there (GCC bug 105651).
     # With less optimisation, or with sanitizers, it takes an empty std::optional for a bug.
@@ -21,7 +27,7 @@ if(PROJECT_IS_TOP_LEVEL)
   endif()
 endif()
 
-if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
+if(PROJECT_IS_TOP_LEVEL AND CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   # Every such processor since 2008 counts bits in one instruction; ServerSet relies on it for its speed.
   add_compile_options(-mpopcnt)
 endif()
