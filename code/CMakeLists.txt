@@ -4,6 +4,11 @@
 # POSIX.
 set(RAFT_LIBRARY_OPTIONS "" CACHE STRING "Further options for what does the work of long tests")
 
+# The simulator's headers need the parts' inputs and events, not the parts. Released versions
+# included the parts all the same, so users still get them. The project's own sources opt out, so
+# that editing a part recompiles only the files that run it.
+add_compile_definitions(RAFT_MINIMAL_INCLUDES)
+
 function(raft_library name) # raft_library(NAME FOLDER...): raft::NAME is made of these folders
   list(TRANSFORM ARGN APPEND /*.cpp OUTPUT_VARIABLE patterns)
   file(GLOB sources CONFIGURE_DEPENDS ${patterns})
@@ -37,31 +42,37 @@ raft_library(simulation
   text trace rendering invariants linearizability simulation scenario)
 target_link_libraries(raft-simulation PUBLIC raft-server fmt::fmt nlohmann_json::nlohmann_json)
 
-# Most of this library writes, reads and draws text, or is one node of thirty. That is compiled in
-# pieces, which several processors can share, and with less effort than the stage and the checkers.
-function(simulation_piece name) # simulation_piece(NAME PATTERN...)
+# The library is compiled in pieces, so that processors can share the work and raft-demo can take
+# only what it needs. Only the simulator's loop and the checkers are worth optimizing much.
+function(simulation_piece name level) # simulation_piece(NAME OPTIMIZATION PATTERN...)
   file(GLOB sources ${ARGN})
   add_library(raft-${name} OBJECT EXCLUDE_FROM_ALL ${sources})
   target_link_libraries(raft-${name} PRIVATE raft-server fmt::fmt nlohmann_json::nlohmann_json)
-  optimise(-O1 raft-${name})
+  optimise(${level} raft-${name})
   get_target_property(rest raft-simulation SOURCES)
   list(REMOVE_ITEM rest ${sources})
   set_property(TARGET raft-simulation PROPERTY SOURCES ${rest} $<TARGET_OBJECTS:raft-${name}>)
 endfunction()
-simulation_piece(nodes simulation/*_nodes.cpp)
-simulation_piece(scenario scenario/*.cpp)
-simulation_piece(trace text/*.cpp trace/*.cpp)
-simulation_piece(rendering rendering/*.cpp)
 file(GLOB STAGE_SOURCES invariants/*.cpp simulation/*.cpp)
-file(GLOB CHECKER_SOURCES linearizability/*.cpp)
-set_source_files_properties(${STAGE_SOURCES} PROPERTIES UNITY_GROUP stage)
-set_source_files_properties(${CHECKER_SOURCES} PROPERTIES UNITY_GROUP linearizability)
-set_target_properties(raft-simulation PROPERTIES UNITY_BUILD_MODE GROUP)
+file(GLOB NODE_SOURCES simulation/chapter_nodes.cpp simulation/dynamic_*.cpp simulation/part_types.cpp)
+list(REMOVE_ITEM STAGE_SOURCES ${NODE_SOURCES})
+# Everything that uses nlohmann-json shares one translation unit. merge.cpp has a clashing name.
+file(GLOB TEXT_SOURCES text/*.cpp trace/*.cpp rendering/*.cpp linearizability/history_lines.cpp
+  linearizability/window_svg.cpp)
+list(FILTER TEXT_SOURCES EXCLUDE REGEX "/merge[.]cpp$")
+file(GLOB CHECKER_SOURCES linearizability/*.cpp trace/merge.cpp)
+list(REMOVE_ITEM CHECKER_SOURCES ${TEXT_SOURCES})
+# The linker keeps the first copy of an inline function, so the faster pieces come first.
+simulation_piece(stage -O2 ${STAGE_SOURCES})
+simulation_piece(linearizability -O2 ${CHECKER_SOURCES})
+simulation_piece(nodes -O1 ${NODE_SOURCES})
+simulation_piece(scenario -O1 scenario/*.cpp)
+simulation_piece(text -O1 ${TEXT_SOURCES})
 compile_alone(linearizability/window_svg.cpp simulation/liveness_demand.cpp)
 
 # Under the sanitizers a file compiles in a third of the time without optimisation. What does the
 # work of the long tests is optimised all the same.
-foreach(library raft-core raft-server raft-simulation)
+foreach(library raft-core raft-server raft-stage raft-linearizability)
   target_compile_options(${library} PRIVATE ${RAFT_LIBRARY_OPTIONS})
 endforeach()
 
@@ -71,11 +82,9 @@ raft_library(tools explorer campaign)
 target_link_libraries(raft-tools PUBLIC raft-simulation Threads::Threads)
 optimise(-O2 raft-tools)
 
-# The bugs are many nodes that take long to compile, and much memory.
 raft_library(bugs bugs)
 target_link_libraries(raft-bugs PUBLIC raft-simulation)
 optimise(-O1 raft-bugs)
-set_target_properties(raft-bugs PROPERTIES UNITY_BUILD_BATCH_SIZE 6)
 
 # Target names of the first release.
 add_library(raft-library ALIAS raft-tools)

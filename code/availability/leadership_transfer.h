@@ -7,6 +7,7 @@
 #include <optional>
 #include <tuple>
 
+#include "availability/inputs.h"
 #include "clients/reads.h"
 #include "election/election.h"
 #include "membership/membership.h"
@@ -16,12 +17,6 @@
 #include "replication/replication.h"
 
 namespace raft {
-
-/// An administrator wants this server to lead.
-struct TransferLeadership {
-  ServerId to;
-  Ticket ticket = {};
-};
 
 /// A leader on its way out of office.
 struct Handover {

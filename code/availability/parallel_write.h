@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "availability/inputs.h"
 #include "compaction/compaction.h"
 #include "core/log.h"
 #include "election/election.h"
@@ -16,11 +17,6 @@
 #include "replication/replication.h"
 
 namespace raft {
-
-/// This leader's disk has its log up to here.
-struct Written {
-  LogPosition last;
-};
 
 /// A leader commits what a majority has on disk, itself among them or not. The driver of a node
 /// with this part sends a leader's entries before they are saved, and tells what is (`Written`).

@@ -3,14 +3,14 @@
 #include <utility>
 
 #include "availability/available_node.h"
-#include "bugs/mutant.h"
+#include "bugs/dynamic_mutant.h"
 
 namespace raft {
 namespace {
 
 template <class Mutant>
 Bug available(Bug bug) {
-  return mutant_of<AvailableNode, Mutant>(std::move(bug), "availability");
+  return inject_into<AvailableNode, Mutant>(std::move(bug), "availability");
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "bugs/mutant.h"
+#include "bugs/dynamic_mutant.h"
 #include "compaction/compacting_node.h"
 
 namespace raft {
@@ -10,7 +10,7 @@ namespace {
 
 template <class Mutant>
 Bug of_snapshots(Bug bug) {
-  return mutant_of<CompactingNode, Mutant>(std::move(bug), "compaction");
+  return inject_into<CompactingNode, Mutant>(std::move(bug), "compaction");
 }
 
 }  // namespace

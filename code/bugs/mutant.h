@@ -15,18 +15,18 @@
 
 namespace raft {
 
-/// The bugs of each group.
-std::vector<Bug> bugs_of_votes();
-std::vector<Bug> bugs_of_terms();
-std::vector<Bug> bugs_of_log_matching();
-std::vector<Bug> bugs_of_commit();
-std::vector<Bug> bugs_of_durability();
-std::vector<Bug> bugs_of_membership();
-std::vector<Bug> bugs_of_compaction();
-std::vector<Bug> bugs_of_storage();
-std::vector<Bug> bugs_of_sessions();
-std::vector<Bug> bugs_of_reads();
-std::vector<Bug> bugs_of_availability();
+/// The bugs of each group. Each runs once; `cold` spares the compiler from optimizing them.
+[[gnu::cold]] std::vector<Bug> bugs_of_votes();
+[[gnu::cold]] std::vector<Bug> bugs_of_terms();
+[[gnu::cold]] std::vector<Bug> bugs_of_log_matching();
+[[gnu::cold]] std::vector<Bug> bugs_of_commit();
+[[gnu::cold]] std::vector<Bug> bugs_of_durability();
+[[gnu::cold]] std::vector<Bug> bugs_of_membership();
+[[gnu::cold]] std::vector<Bug> bugs_of_compaction();
+[[gnu::cold]] std::vector<Bug> bugs_of_storage();
+[[gnu::cold]] std::vector<Bug> bugs_of_sessions();
+[[gnu::cold]] std::vector<Bug> bugs_of_reads();
+[[gnu::cold]] std::vector<Bug> bugs_of_availability();
 
 namespace bugs_detail {
 

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "availability/available_node.h"
-#include "bugs/mutant.h"
+#include "bugs/dynamic_mutant.h"
 #include "clients/reading_node.h"
 
 namespace raft {
@@ -11,13 +11,13 @@ namespace {
 
 template <class Mutant>
 Bug of_reads(Bug bug) {
-  return mutant_of<ReadingNode, Mutant>(std::move(bug), "clients");
+  return inject_into<ReadingNode, Mutant>(std::move(bug), "clients");
 }
 
 // Without chapter 10's Stickiness no lease holds.
 template <class Mutant>
 Bug of_leases(Bug bug) {
-  return mutant_of<AvailableNode, Mutant>(std::move(bug), "availability");
+  return inject_into<AvailableNode, Mutant>(std::move(bug), "availability");
 }
 
 }  // namespace

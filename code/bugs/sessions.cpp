@@ -1,19 +1,29 @@
 #include "bugs/sessions.h"
 
+#include <memory>
 #include <utility>
 
 #include "bugs/mutant.h"
+#include "bugs/switchable_machine.h"
 #include "simulation/whole_server.h"
 
 namespace raft {
 namespace {
 
 // The whole server with this state machine in the place of the right one.
+// Mutants without state of their own share one server type.
 template <WrongMachine Machine>
 Bug of_sessions(Bug bug) {
   bug.node = **find_node_type("clients");
   bug.node.bug = bug.name;
-  bug.node.make_whole = make_whole_server<Machine, SnapshotTaken, Read>;
+  if constexpr (sizeof(Machine) == sizeof(StageMachine)) {
+    bug.node.make_whole = [](MakeHost make, const DiskHabit* habit) -> std::unique_ptr<Driver> {
+      using Simulated = WholeServer<SwitchableMachine, SnapshotTaken, Read>;
+      return std::make_unique<Simulated>(make, habit, SwitchableMachine::behave_as<Machine>);
+    };
+  } else {
+    bug.node.make_whole = make_whole_server<Machine, SnapshotTaken, Read>;
+  }
   bug.replaces = {"Sessions"};
   return bug;
 }

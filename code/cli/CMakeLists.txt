@@ -2,14 +2,27 @@
 find_path(READLINE_HEADERS readline/readline.h REQUIRED)
 find_library(READLINE_LIBRARY readline REQUIRED)
 
+# The first demo and the console code that it uses. raft-demo runs it before the rest is compiled.
+file(GLOB FIRST_DEMO ${PROJECT_SOURCE_DIR}/chapters/06-cluster/demo.cpp)
+file(GLOB DEMO_CONSOLE console/as_typed.cpp console/refuse.cpp console/run_table.cpp
+  console/screen.cpp console/server_table.cpp console/telling.cpp files/player_page.cpp
+  files/trace_file.cpp files/whole_file.cpp)
+add_library(raft-console OBJECT ${DEMO_CONSOLE} ${FIRST_DEMO})
+target_link_libraries(raft-console PRIVATE raft-server fmt::fmt)
+add_executable(raft-demo first_demo/main.cpp)
+target_link_libraries(raft-demo PRIVATE raft-stage raft-linearizability raft-nodes raft-text
+  raft-console raft-server raft-player fmt::fmt)
+
 file(GLOB CLI_SOURCES CONFIGURE_DEPENDS console/*.cpp files/*.cpp processes/*.cpp)
-add_library(raft-cli STATIC ${CLI_SOURCES})
+list(REMOVE_ITEM CLI_SOURCES ${DEMO_CONSOLE})
+add_library(raft-cli STATIC ${CLI_SOURCES} $<TARGET_OBJECTS:raft-console>)
 target_include_directories(raft-cli SYSTEM PRIVATE ${READLINE_HEADERS})
 target_link_libraries(raft-cli PUBLIC raft-tools raft-bugs raft-server
   PRIVATE raft-player ${READLINE_LIBRARY})
 
 file(GLOB COMMAND_SOURCES CONFIGURE_DEPENDS main.cpp commands/*.cpp)
 file(GLOB DEMO_SOURCES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/chapters/*/demo.cpp)
+list(REMOVE_ITEM DEMO_SOURCES ${FIRST_DEMO})
 add_executable(raft-program ${COMMAND_SOURCES} ${DEMO_SOURCES})
 target_compile_definitions(raft-program PRIVATE RAFT_VERSION="${PROJECT_VERSION}")
 target_link_libraries(raft-program PRIVATE raft-cli raft-store raft-tutor CLI11::CLI11)
@@ -18,5 +31,5 @@ set_target_properties(raft-program PROPERTIES OUTPUT_NAME raft)
 set_target_properties(raft-program PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
 set_source_files_properties(${COMMAND_SOURCES} PROPERTIES UNITY_GROUP commands)
 set_source_files_properties(${DEMO_SOURCES} PROPERTIES UNITY_GROUP demos)
-optimise(-O1 raft-cli raft-program)
+optimise(-O1 raft-console raft-demo raft-cli raft-program)
 install(TARGETS raft-program RUNTIME COMPONENT program)

@@ -14,10 +14,14 @@
 #include <string>
 #include <string_view>
 
-#include "clients/reads.h"
+#include "clients/read_request.h"
 #include "clients/session_text.h"
 #include "core/random.h"
 #include "core/server_set.h"
+
+#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
+#include "clients/reads.h"
+#endif  // RAFT_MINIMAL_INCLUDES
 
 namespace raft {
 

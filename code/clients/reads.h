@@ -14,6 +14,7 @@
 #include <tuple>
 #include <vector>
 
+#include "clients/read_request.h"
 #include "core/log.h"
 #include "core/random.h"
 #include "election/election.h"
@@ -24,21 +25,6 @@
 #include "replication/replication.h"
 
 namespace raft {
-
-// [read]
-/// How a read is kept from being old.
-enum class ReadPolicy : std::uint8_t {
-  verified,  ///< a majority confirms that the leader still leads
-  lease,     ///< the leader trusts its clock that nobody else can lead yet
-  local,     ///< not at all
-};
-
-/// Clients want to read the state machine. A driver asks once for all reads that have come.
-struct Read {
-  ReadPolicy policy = ReadPolicy::verified;
-  Ticket ticket = {};
-};
-// [read]-end
 
 // [waiting]
 /// A read that has no index yet.

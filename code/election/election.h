@@ -15,39 +15,13 @@
 #include "core/majority.h"
 #include "core/server_set.h"
 #include "election/election_timer.h"
+#include "election/role.h"
 #include "node/events.h"
 #include "node/input.h"
 #include "node/part.h"
 #include "node/setup.h"
 
 namespace raft {
-
-/// A server that obeys. It learns who leads from the leader's first message.
-struct Follower {
-  std::optional<ServerId> leader;
-
-  auto fields() const { return std::tie(leader); }
-  friend bool operator==(const Follower&, const Follower&) = default;
-};
-
-/// A server that asks to lead, and who answered what.
-struct Candidate {
-  ServerSet granted;
-  ServerSet refused;
-
-  auto fields() const { return std::tie(granted, refused); }
-  friend bool operator==(const Candidate&, const Candidate&) = default;
-};
-
-/// The server that leads the current term.
-struct Leader {
-  auto fields() const { return std::tuple<>(); }
-  friend bool operator==(const Leader&, const Leader&) = default;
-};
-
-// [role]
-using Role = std::variant<Follower, Candidate, Leader>;
-// [role]-end
 
 /// "If votedFor is null or candidateId": may this server give its one vote of the term to
 /// `candidate`? (Figure 2, RequestVote rule 2.) The same candidate may ask twice: the first answer

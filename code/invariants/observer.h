@@ -8,12 +8,16 @@
 #include <variant>
 #include <vector>
 
-#include "compaction/compaction.h"
+#include "compaction/snapshot_events.h"
 #include "core/log.h"
 #include "node/events.h"
 #include "node/part.h"
 #include "node/setup.h"
 #include "trace/event.h"
+
+#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
+#include "compaction/compaction.h"
+#endif  // RAFT_MINIMAL_INCLUDES
 
 namespace raft {
 

@@ -21,13 +21,18 @@
 #include "core/digest.h"
 #include "core/log.h"
 #include "core/random.h"
-#include "election/election.h"
 #include "election/election_timer.h"
+#include "election/role.h"
 #include "membership/catch_up.h"
+#include "membership/change.h"
 #include "membership/configuration.h"
-#include "membership/membership.h"
 #include "node/entries.h"
 #include "replication/progress.h"
+
+#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
+#include "election/election.h"
+#include "membership/membership.h"
+#endif  // RAFT_MINIMAL_INCLUDES
 
 namespace raft {
 

@@ -7,14 +7,19 @@
 #include <optional>
 #include <variant>
 
-#include "compaction/compaction.h"
+#include "compaction/snapshot_events.h"
 #include "core/log.h"
 #include "core/snapshot.h"
-#include "election/election.h"
+#include "election/role.h"
 #include "membership/configuration.h"
 #include "node/effects.h"
 #include "replication/progress.h"
 #include "trace/event.h"
+
+#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
+#include "compaction/compaction.h"
+#include "election/election.h"
+#endif  // RAFT_MINIMAL_INCLUDES
 
 namespace raft {
 

@@ -11,7 +11,7 @@
 namespace raft {
 namespace {
 
-using Json = nlohmann::json;
+using AnyJson = nlohmann::json;
 
 constexpr std::array operations_of_kv{Verb::get, Verb::put, Verb::append,
                                       Verb::cas, Verb::del, Verb::add};
@@ -24,7 +24,7 @@ Diagnostic error_with(std::string what, std::string_view right) {
 // Reads one line; notes the first thing that is wrong.
 class LineReader {
  public:
-  LineReader(const Json& object, HistoryModel model) : object_(object), model_(model) {}
+  LineReader(const AnyJson& object, HistoryModel model) : object_(object), model_(model) {}
 
   KeyOperation read() {
     operation_.client = client();
@@ -44,21 +44,21 @@ class LineReader {
   void wrong(std::string what, std::string right) {
     if (error_.message.empty()) error_ = error_with(std::move(what), right);
   }
-  const Json* find(const char* name) const {
+  const AnyJson* find(const char* name) const {
     const auto field = object_.find(name);
     return field == object_.end() ? nullptr : &*field;
   }
-  const Json* need(const char* name, const char* right) {
-    const Json* field = find(name);
+  const AnyJson* need(const char* name, const char* right) {
+    const AnyJson* field = find(name);
     if (!field) wrong("'" + std::string(name) + "' is missing", right);
     return field;
   }
 
   std::uint32_t client() {
     constexpr const char* right = R"(a whole number, as in "client":1)";
-    const Json* field = need("client", right);
+    const AnyJson* field = need("client", right);
     if (!field) return 0;
-    const auto* number = field->get_ptr<const Json::number_unsigned_t*>();
+    const auto* number = field->get_ptr<const AnyJson::number_unsigned_t*>();
     if (!field->is_number_unsigned() || *number > std::numeric_limits<std::uint32_t>::max()) {
       wrong("'client' is no number of a client", right);
       return 0;
@@ -67,7 +67,7 @@ class LineReader {
   }
 
   Verb verb() {
-    const Json* field = need("op", every_operation.data());
+    const AnyJson* field = need("op", every_operation.data());
     if (!field) return Verb::get;
     const auto* name = field->get_ptr<const std::string*>();
     const auto found = std::ranges::find_if(
@@ -84,7 +84,7 @@ class LineReader {
   }
 
   // A text, or a whole number, which stands for the text of its digits.
-  std::optional<std::string> text_in(const Json& field) {
+  std::optional<std::string> text_in(const AnyJson& field) {
     if (const auto* text = field.get_ptr<const std::string*>()) {
       if (text->size() <= longest_history_text) return *text;
       wrong("a text has " + std::to_string(text->size()) + " bytes",
@@ -92,16 +92,16 @@ class LineReader {
       return "";
     }
     if (field.is_number_unsigned()) {
-      return std::to_string(*field.get_ptr<const Json::number_unsigned_t*>());
+      return std::to_string(*field.get_ptr<const AnyJson::number_unsigned_t*>());
     }
     if (field.is_number_integer()) {
-      return std::to_string(*field.get_ptr<const Json::number_integer_t*>());
+      return std::to_string(*field.get_ptr<const AnyJson::number_integer_t*>());
     }
     return std::nullopt;
   }
   std::string text(const char* name) {
     constexpr const char* right = "a text in quotes or a whole number";
-    const Json* field = need(name, right);
+    const AnyJson* field = need(name, right);
     if (!field) return "";
     auto text = text_in(*field);
     if (!text) wrong("'" + std::string(name) + "' is no text", right);
@@ -116,18 +116,18 @@ class LineReader {
     return digits;
   }
 
-  std::optional<std::int64_t> moment(const Json& field) {
+  std::optional<std::int64_t> moment(const AnyJson& field) {
     if (!field.is_number_integer()) return std::nullopt;
-    if (field.is_number_unsigned() && *field.get_ptr<const Json::number_unsigned_t*>() >
+    if (field.is_number_unsigned() && *field.get_ptr<const AnyJson::number_unsigned_t*>() >
                                           std::numeric_limits<std::int64_t>::max()) {
       return std::nullopt;
     }
-    return *field.get_ptr<const Json::number_integer_t*>();
+    return *field.get_ptr<const AnyJson::number_integer_t*>();
   }
   void read_times() {
     constexpr const char* right = "a whole number, at most 9223372036854775807";
-    const Json* call = need("call", right);
-    const Json* returned = need("return", "a whole number, or null if the outcome is unknown");
+    const AnyJson* call = need("call", right);
+    const AnyJson* returned = need("return", "a whole number, or null if the outcome is unknown");
     if (!call || !returned) return;
     const auto called = moment(*call);
     if (!called) return wrong("'call' is no moment", right);
@@ -145,7 +145,7 @@ class LineReader {
 
   // What came back, as the store says it.
   std::string output() {
-    const Json* field = find("output");
+    const AnyJson* field = find("output");
     switch (operation_.verb) {
       case Verb::put:
       case Verb::append:
@@ -163,13 +163,13 @@ class LineReader {
     }
     return "";
   }
-  std::string value_or_nothing(const Json* field, const char* right) {
+  std::string value_or_nothing(const AnyJson* field, const char* right) {
     if (field && field->is_null() && operation_.verb == Verb::get) return "nothing";
     auto value = field ? text_in(*field) : std::nullopt;
     if (!value) wrong("there is no 'output' that it could have had", right);
     return std::move(value).value_or("");
   }
-  std::string yes_or_no(const Json* field, const std::string& no, const char* right) {
+  std::string yes_or_no(const AnyJson* field, const std::string& no, const char* right) {
     const auto* text = field ? field->get_ptr<const std::string*>() : nullptr;
     const auto* truth = field ? field->get_ptr<const bool*>() : nullptr;
     if (text && (*text == "ok" || *text == no)) return *text;
@@ -178,14 +178,14 @@ class LineReader {
     return "";
   }
 
-  const Json& object_;
+  const AnyJson& object_;
   HistoryModel model_;
   KeyOperation operation_;
   Diagnostic error_;
 };
 
 std::expected<KeyOperation, Diagnostic> read_line(std::string_view text, HistoryModel model) {
-  const Json object = Json::parse(text.begin(), text.end(), nullptr, false);
+  const AnyJson object = AnyJson::parse(text.begin(), text.end(), nullptr, false);
   if (!object.is_object()) {
     return std::unexpected(error_with("this is no JSON object", "one operation a line, {...}"));
   }

@@ -19,6 +19,7 @@
 #include "core/log.h"
 #include "election/election.h"
 #include "membership/catch_up.h"
+#include "membership/change.h"
 #include "membership/configuration.h"
 #include "node/events.h"
 #include "node/input.h"
@@ -28,17 +29,6 @@
 #include "safety/durability.h"
 
 namespace raft {
-
-/// A change that a leader has begun and whose entry is not yet in its log.
-struct Change {
-  ServerSet voters;                ///< the voters when it is done
-  ServerSet learners;              ///< likewise
-  Roster roster;                   ///< likewise
-  std::vector<CatchUp> newcomers;  ///< those that have to catch up
-
-  auto fields() const { return std::tie(voters, learners, roster, newcomers); }
-  friend bool operator==(const Change&, const Change&) = default;
-};
 
 /// A configuration and the entry that brought it; index 0 is the one the cluster began with.
 struct InForce {

@@ -22,19 +22,31 @@ if(NOT (WASM_CLANG AND WASM_LINKER AND ESBUILD AND WASM_LIBC AND WASM_LIBCXX AND
 endif()
 
 # The module is compiled by a project of its own: one CMake project compiles for one machine.
-set(MODULE ${CMAKE_BINARY_DIR}/wasm/raft.wasm)
 cmake_host_system_information(RESULT PROCESSORS QUERY NUMBER_OF_LOGICAL_CORES)
 file(GLOB_RECURSE MODULE_SOURCES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/code/*.h
   ${PROJECT_SOURCE_DIR}/code/*.cpp)
-add_custom_command(
-  OUTPUT ${MODULE}
-  COMMAND ${CMAKE_COMMAND} -G Ninja -S ${CMAKE_CURRENT_SOURCE_DIR}/module -B ${CMAKE_BINARY_DIR}/wasm
-    -DCMAKE_TOOLCHAIN_FILE=${CMAKE_CURRENT_SOURCE_DIR}/module/wasi.cmake -DCMAKE_BUILD_TYPE=
-  COMMAND ${CMAKE_COMMAND} --build ${CMAKE_BINARY_DIR}/wasm --parallel ${PROCESSORS}
-  COMMAND ${CMAKE_COMMAND} -E touch ${MODULE}
-  DEPENDS ${MODULE_SOURCES} module/CMakeLists.txt module/wasi.cmake
-  COMMENT "Compiling the stage to WebAssembly"
-  VERBATIM)
+function(wasm_module directory publish) # makes DIRECTORY/raft.wasm
+  add_custom_command(
+    OUTPUT ${directory}/raft.wasm
+    COMMAND ${CMAKE_COMMAND} -G Ninja -S ${CMAKE_CURRENT_SOURCE_DIR}/module -B ${directory}
+      -DCMAKE_TOOLCHAIN_FILE=${CMAKE_CURRENT_SOURCE_DIR}/module/wasi.cmake -DCMAKE_BUILD_TYPE=
+      -DRAFT_PUBLISH=${publish}
+    COMMAND ${CMAKE_COMMAND} --build ${directory} --parallel ${PROCESSORS}
+    COMMAND ${CMAKE_COMMAND} -E touch ${directory}/raft.wasm
+    DEPENDS ${MODULE_SOURCES} module/CMakeLists.txt module/wasi.cmake
+    COMMENT "Compiling the simulator to WebAssembly"
+    VERBATIM)
+endfunction()
+wasm_module(${CMAKE_BINARY_DIR}/wasm OFF)
+wasm_module(${CMAKE_BINARY_DIR}/wasm-published ON)
+add_custom_target(playground-published DEPENDS ${CMAKE_BINARY_DIR}/wasm-published/raft.wasm)
+
+option(RAFT_PUBLISH "Make the playground as small as possible, for a public site; slow" OFF)
+if(RAFT_PUBLISH)
+  set(MODULE ${CMAKE_BINARY_DIR}/wasm-published/raft.wasm)
+else()
+  set(MODULE ${CMAKE_BINARY_DIR}/wasm/raft.wasm)
+endif()
 
 file(GLOB SCRIPTS CONFIGURE_DEPENDS *.js *.css ../drawing/*.js ../drawing/*.css ../player/*.js)
 set(BUNDLE ${CMAKE_BINARY_DIR}/playground/bundle)
@@ -53,10 +65,14 @@ add_custom_command(
   OUTPUT ${PLAYGROUND}/playground.html
   COMMAND /usr/bin/python3 assemble.py --root ${PROJECT_SOURCE_DIR} --module ${MODULE}
     --bundle ${BUNDLE} --raft $<TARGET_FILE:raft-program> --output ${PLAYGROUND}
+    $<$<BOOL:${RAFT_PUBLISH}>:--publish>
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
   DEPENDS ${MODULE} ${BUNDLE}/page.js ${BUNDLE}/page.css assemble.py page.html embeds.html
     presets.json acting.json ${MODULE_SOURCES} ${SCENARIOS} raft-program
     ${PROJECT_SOURCE_DIR}/docs/_ext/regions.py
   COMMENT "Assembling the playground"
-  VERBATIM)
+  COMMAND_EXPAND_LISTS VERBATIM)
 add_custom_target(playground ALL DEPENDS ${PLAYGROUND}/playground.html)
+if(RAFT_PUBLISH)
+  add_dependencies(playground playground-published) # one target owns the command
+endif()

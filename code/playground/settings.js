@@ -112,9 +112,12 @@ export class Settings {
     this.rule.replaceChildren(
       h('option', { value: '' }, rules.length ? 'nothing' : 'no rules yet'),
       ...rules.map((rule) => h('option', { value: rule }, spaced(rule))),
+      ...(without.length > 1
+        ? [h('option', { value: without.join(' without ') }, without.map(spaced).join(', '))]
+        : []),
       ...(node === 'raft' ? this.#bugs() : []),
     );
-    this.rule.value = bug ? `bug ${bug}` : (without[0] ?? '');
+    this.rule.value = bug ? `bug ${bug}` : without.join(' without ');
     this.rule.disabled = rules.length === 0;
     this.rule.classList.toggle('lacks', without.length > 0 || bug !== '');
     this.#tell(this.bugs.find(({ name }) => name === bug));

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "clients/client.h"
-#include "clients/reads.h"
+#include "clients/read_request.h"
 #include "core/log.h"
 #include "core/server_set.h"
 #include "invariants/invariant.h"
@@ -22,6 +22,10 @@
 #include "simulation/network_model.h"
 #include "simulation/stage.h"
 #include "trace/event.h"
+
+#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
+#include "clients/reads.h"
+#endif  // RAFT_MINIMAL_INCLUDES
 
 namespace raft {
 

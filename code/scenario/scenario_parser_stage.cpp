@@ -22,18 +22,22 @@ std::vector<std::string_view> views_of(const std::vector<std::string>& names) {
 std::optional<Action> node_without(ScenarioLine& line, const std::string& name) {
   const std::vector<std::string> rules = rules_of(name);
   const std::string hint = rules.empty() ? fmt::format("complete, it is 'node {}'", name) : "";
-  if (!line.next_is_word()) {
-    return line.expected("the name of a rule",
-                         rules.empty() ? hint : fmt::format("one of: {}", fmt::join(rules, ", ")));
+  std::vector<std::string> without;
+  for (;;) {
+    if (!line.next_is_word()) {
+      return line.expected(
+          "the name of a rule",
+          rules.empty() ? hint : fmt::format("one of: {}", fmt::join(rules, ", ")));
+    }
+    without.push_back(line.next().value);
+    const auto type = find_node_variant(name, without);
+    if (!type) {
+      return line.fail(type.error(),
+                       rules.empty() ? hint : line.suggestion(without.back(), views_of(rules)));
+    }
+    line.take();
+    if (!line.take_word("without")) return action::UseNode{*type};
   }
-  const std::string& without = line.next().value;
-  const auto type = find_node_type(name, without);
-  if (!type) {
-    return line.fail(type.error(),
-                     rules.empty() ? hint : line.suggestion(without, views_of(rules)));
-  }
-  line.take();
-  return action::UseNode{*type};
 }
 
 std::optional<Action> node(ScenarioLine& line) {

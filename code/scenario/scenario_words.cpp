@@ -19,8 +19,8 @@ const auto verbs = std::to_array<ScenarioWord>({
     {"servers", "The beginning", "servers COUNT",
      "There are this many servers, S1, S2 and so on; 3, if nothing is said, and at most 64.",
      "servers 5"},
-    {"node", "The beginning", "node NAME [without RULE]",
-     "Every server runs this node, complete or without one of its rules; the whole of Raft, if "
+    {"node", "The beginning", "node NAME [without RULE]...",
+     "Every server runs this node, complete or without some of its rules; the whole of Raft, if "
      "nothing is said.",
      "node safety without Durability"},
     {"seed", "The beginning", "seed NUMBER",

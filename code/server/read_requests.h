@@ -14,12 +14,16 @@
 #include <variant>
 #include <vector>
 
-#include "clients/reads.h"
+#include "clients/read_request.h"
 #include "core/state_machine.h"
 #include "core/vocabulary.h"
 #include "node/effects.h"
 #include "node/input.h"
 #include "server/outputs.h"
+
+#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
+#include "clients/reads.h"
+#endif  // RAFT_MINIMAL_INCLUDES
 
 namespace raft {
 

@@ -32,9 +32,9 @@
 #include <variant>
 #include <vector>
 
-#include "availability/parallel_write.h"
-#include "clients/reads.h"
-#include "compaction/compaction.h"
+#include "availability/inputs.h"
+#include "clients/read_request.h"
+#include "compaction/snapshot_events.h"
 #include "core/state_image.h"
 #include "core/state_machine.h"
 #include "node/effects.h"
@@ -50,6 +50,12 @@
 #include "storage/recovery.h"
 #include "storage/snapshot_recovery.h"
 #include "storage/write_ahead_log.h"
+
+#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
+#include "availability/parallel_write.h"
+#include "clients/reads.h"
+#include "compaction/compaction.h"
+#endif  // RAFT_MINIMAL_INCLUDES
 
 namespace raft {
 

@@ -35,25 +35,36 @@ std::vector<std::string> node_names() {
 std::vector<std::string> rules_of(std::string_view name) {
   std::vector<std::string> rules;
   for (const NodeType& type : types()) {
-    if (type.name == name && !type.without.empty()) rules.push_back(type.without.front());
+    if (type.name == name && type.without.size() == 1) rules.push_back(type.without.front());
   }
   return rules;
 }
 
 std::expected<const NodeType*, std::string> find_node_type(std::string_view name,
                                                            std::string_view without) {
+  std::vector<std::string> rules;
+  if (!without.empty()) rules.emplace_back(without);
+  return find_node_variant(name, rules);
+}
+
+std::expected<const NodeType*, std::string> find_node_variant(
+    std::string_view name, const std::vector<std::string>& without) {
   const auto names = node_names();
   if (std::find(names.begin(), names.end(), name) == names.end()) {
     return std::unexpected("there is no node '" + std::string(name) + "'; " + advice(name, names));
   }
-  for (const NodeType& type : types()) {
-    const std::string left_out = type.without.empty() ? "" : type.without.front();
-    if (type.name == name && left_out == without) return &type;
-  }
   const auto rules = rules_of(name);
-  return std::unexpected("node '" + std::string(name) + "' has no rule '" + std::string(without) +
-                         "' to leave out; " +
-                         (rules.empty() ? "it has none" : advice(without, rules)));
+  for (const std::string& rule : without) {
+    if (std::ranges::count(rules, rule) > 0) continue;
+    return std::unexpected("node '" + std::string(name) + "' has no rule '" + rule +
+                           "' to leave out; " +
+                           (rules.empty() ? "it has none" : advice(rule, rules)));
+  }
+  // A variant lists its rules in the node's order, each once.
+  NodeName wanted{std::string(name), rules};
+  std::erase_if(wanted.without,
+                [&](const std::string& rule) { return std::ranges::count(without, rule) == 0; });
+  return &*std::ranges::find_if(types(), [&](const NodeName& type) { return type == wanted; });
 }
 
 }  // namespace raft

@@ -1,6 +1,6 @@
 #pragma once
 /// @file
-/// The node types that can be asked for by name: each chapter's, and each without one of its rules.
+/// The node types that can be asked for by name: each chapter's, and each with rules disabled.
 
 #include <cstddef>
 #include <expected>
@@ -16,7 +16,7 @@
 
 namespace raft {
 
-/// A node type: a chapter's parts, perhaps less one.
+/// A node type: a chapter's parts, perhaps less some.
 struct NodeType : NodeName {
   std::vector<std::string> parts = {};   ///< the names of its parts, in order
   MakeHost make = nullptr;               ///< the bare node
@@ -46,5 +46,9 @@ std::vector<std::string> rules_of(std::string_view name);
 /// one sentence that names what there is to choose from. The result lives for ever.
 std::expected<const NodeType*, std::string> find_node_type(std::string_view name,
                                                            std::string_view without = "");
+
+/// The same with any number of rules disabled. Their order does not matter, nor do repetitions.
+std::expected<const NodeType*, std::string> find_node_variant(
+    std::string_view name, const std::vector<std::string>& without);
 
 }  // namespace raft

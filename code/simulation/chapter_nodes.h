@@ -1,8 +1,7 @@
 #pragma once
 /// @file
-/// The node types of the chapters, and without each of the rules that can be left out there
-/// (simulation/catalogue.h). Each is a program of its own, which takes long to compile; so they are
-/// in several files.
+/// The node types of the chapters (simulation/catalogue.h). Each function appends the complete
+/// nodes, and a variant for every combination of their rules that can be disabled.
 
 #include <vector>
 

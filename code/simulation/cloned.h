@@ -21,6 +21,7 @@ class Cloned {
   }
   Interface* operator->() { return one_.get(); }
   const Interface* operator->() const { return one_.get(); }
+  Interface& operator*() { return *one_; }
   const Interface& operator*() const { return *one_; }
 
  private:

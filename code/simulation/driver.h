@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "background/key_value_image.h"
-#include "clients/reads.h"
+#include "clients/read_request.h"
 #include "clients/sessions.h"
 #include "core/random.h"
 #include "invariants/observer.h"
@@ -30,6 +30,10 @@
 #include "simulation/disk_model.h"
 #include "simulation/host.h"
 #include "simulation/input.h"
+
+#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
+#include "clients/reads.h"
+#endif  // RAFT_MINIMAL_INCLUDES
 
 namespace raft {
 

@@ -5,13 +5,19 @@
 #include <concepts>
 #include <variant>
 
+#include "availability/inputs.h"
+#include "clients/read_request.h"
+#include "compaction/snapshot_events.h"
+#include "node/any_message.h"
+#include "node/effects.h"
+#include "node/input.h"
+
+#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
 #include "availability/leadership_transfer.h"
 #include "availability/parallel_write.h"
 #include "clients/reads.h"
 #include "compaction/compaction.h"
-#include "node/any_message.h"
-#include "node/effects.h"
-#include "node/input.h"
+#endif  // RAFT_MINIMAL_INCLUDES
 
 namespace raft {
 

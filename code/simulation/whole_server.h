@@ -40,7 +40,9 @@ class WholeServer final : public Driver {
  public:
   /// @param make   makes the node
   /// @param habit  what comes between the server and its disk; lives for ever
-  WholeServer(MakeHost make, const DiskHabit* habit) : make_(make), habit_(habit) {}
+  /// @param on_start  if not null, called with the state machine after every start
+  WholeServer(MakeHost make, const DiskHabit* habit, void (*on_start)(const Machine&) = nullptr)
+      : make_(make), habit_(habit), on_start_(on_start) {}
   std::unique_ptr<Driver> clone() const override { return std::make_unique<WholeServer>(*this); }
 
   // ---- what happens
@@ -67,6 +69,7 @@ class WholeServer final : public Driver {
     if (model_.fails == DiskTask::read) fail_no_more();
     if (server_) found_.emplace(started->node());
     server_ = *std::move(started);
+    if (on_start_) on_start_(server_->machine());
     look_for_gaps(possible);
     return {};
   }
@@ -347,6 +350,7 @@ class WholeServer final : public Driver {
 
   MakeHost make_;
   const DiskHabit* habit_;
+  void (*on_start_)(const Machine&);
   storage::SimulatedDisk disk_;
   DiskModel model_;
   storage::LogSettings settings_;

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "background/vector_clock.h"
-#include "clients/reads.h"
+#include "clients/read_request.h"
 #include "core/log.h"
 #include "core/server_set.h"
 #include "core/snapshot.h"
@@ -23,6 +23,10 @@
 #include "node/effects.h"
 #include "node/events.h"
 #include "trace/node_name.h"
+
+#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
+#include "clients/reads.h"
+#endif  // RAFT_MINIMAL_INCLUDES
 
 namespace raft {
 

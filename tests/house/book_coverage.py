@@ -19,7 +19,8 @@ MODULES = ["core", "background", "node", "election", "replication", "safety", "m
            "compaction", "storage", "wire", "server", "clients", "availability", "store",
            "security"]
 LISTING = re.compile(r"^`{3,}\{listing\} /(\S+) (\S.*)$", re.MULTILINE)
-FRAME = re.compile(r"// ---- .*|#pragma once|#include .*|namespace( [\w:]+)? \{|\}  // namespace.*")
+FRAME = re.compile(r"// ---- .*|#pragma once|#include .*|#.*RAFT_MINIMAL_INCLUDES.*|"
+                   r"namespace( [\w:]+)? \{|\}  // namespace.*")
 
 
 def counting(text, mark):

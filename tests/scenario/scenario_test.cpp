@@ -73,6 +73,10 @@ TEST(ScenarioBeginning, SaysHowTheStageBegins) {
   EXPECT_EQ(setup.title, "A test");
   EXPECT_EQ(setup.servers, 5u);
   EXPECT_EQ(setup.node, *find_node_type("safety", "Durability"));
+  EXPECT_THAT(parse_scenario("node raft without Durability without JointConsensus\n", "test.raft")
+                  .value()
+                  .setup.node->without,
+              ::testing::ElementsAre("Durability", "JointConsensus"));
   EXPECT_EQ(setup.seed, 7u);
   EXPECT_EQ(setup.timing, (Timing{100, 200, 20}));
   EXPECT_EQ(setup.network, (NetworkModel{{5ms, 15ms, 10'000, 5'000}}));

@@ -25,6 +25,16 @@ TEST(Catalogue, ARuleThatIsLeftOutIsNotInTheNode) {
   EXPECT_THAT((*without)->without, ElementsAre("Durability"));
 }
 
+TEST(Catalogue, SeveralRulesCanBeDisabledInAnyOrder) {
+  const auto type = find_node_variant("safety", {"Durability", "ElectionRestriction"});
+  ASSERT_TRUE(type);
+  EXPECT_THAT((*type)->parts, ElementsAre("Election", "Replication", "CommitCurrentTermOnly"));
+  EXPECT_THAT((*type)->without, ElementsAre("ElectionRestriction", "Durability"));
+  EXPECT_EQ(type, find_node_variant("safety", {"ElectionRestriction", "Durability", "Durability"}));
+  EXPECT_THAT(find_node_variant("safety", {"Durability", "PreVote"}).error(),
+              HasSubstr("no rule 'PreVote'"));
+}
+
 TEST(Catalogue, OnlyRulesCanBeLeftOut) {
   EXPECT_THAT(rules_of("safety"),
               ElementsAre("ElectionRestriction", "CommitCurrentTermOnly", "Durability"));

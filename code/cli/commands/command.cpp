@@ -32,7 +32,8 @@ void add_node_choice(CLI::App& command, NodeChoice& choice) {
   command.add_option("--node", choice.node, "Run this node ('raft nodes' lists them)")
       ->type_name("NAME");
   command
-      .add_option("--without", choice.without, "Leave this rule out ('raft nodes' lists them, too)")
+      .add_option("--without", choice.without, "Disable this rule (see 'raft nodes'); repeatable")
+      ->join(',')
       ->type_name("RULE");
   command
       .add_option("--bug", choice.bug, "Run the whole node with this bug ('raft bugs' lists them)")

@@ -2,6 +2,9 @@
 
 #include <fmt/format.h>
 
+#include <sstream>
+#include <vector>
+
 #include "bugs/bugs.h"
 
 namespace raft {
@@ -9,7 +12,10 @@ namespace raft {
 std::expected<const NodeType*, std::string> chosen_node(const NodeChoice& choice,
                                                         std::string_view otherwise) {
   if (choice.bug.empty()) {
-    return find_node_type(choice.node.empty() ? otherwise : choice.node, choice.without);
+    std::vector<std::string> rules;
+    std::istringstream names(choice.without);
+    for (std::string rule; std::getline(names, rule, ',');) rules.push_back(rule);
+    return find_node_variant(choice.node.empty() ? otherwise : choice.node, rules);
   }
   if (!choice.without.empty()) {
     return std::unexpected(

@@ -14,7 +14,7 @@ namespace raft {
 /// What the user said of the node; what is not given is empty.
 struct NodeChoice {
   std::string node = {};
-  std::string without = {};
+  std::string without = {};  ///< rule names, separated by commas
   std::string bug = {};
 
   bool made() const { return !node.empty() || !without.empty() || !bug.empty(); }

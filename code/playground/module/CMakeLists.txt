@@ -6,10 +6,16 @@ project(raft-module LANGUAGES CXX)
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+option(RAFT_PUBLISH "Make the smallest module, which takes much longer to link" OFF)
+set(CODE ${CMAKE_CURRENT_SOURCE_DIR}/../..)
+
+# Warnings are recorded, and the test build.warnings fails on them.
+set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
+set(CMAKE_CXX_COMPILER_LAUNCHER sh ${CODE}/../tests/warnings/record-warnings.sh)
 find_program(CCACHE ccache)
 if(CCACHE)
   # What it needs for a precompiled header, which holds whole paths and so fits no other folder.
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=
+  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=
     CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
 endif()
 
@@ -22,7 +28,6 @@ file(MAKE_DIRECTORY ${HEADERS})
 file(CREATE_LINK ${FMT_HEADERS}/fmt ${HEADERS}/fmt SYMBOLIC)
 file(CREATE_LINK ${JSON_HEADERS}/nlohmann ${HEADERS}/nlohmann SYMBOLIC)
 
-set(CODE ${CMAKE_CURRENT_SOURCE_DIR}/../..)
 set(FOLDERS core text background node election replication safety membership storage clients
   linearizability trace rendering invariants simulation scenario bugs tutor playground playground/module)
 list(TRANSFORM FOLDERS REPLACE "(.+)" "${CODE}/\\1/*.cpp" OUTPUT_VARIABLE PATTERNS)
@@ -30,32 +35,45 @@ file(GLOB SOURCES CONFIGURE_DEPENDS ${PATTERNS})
 # The page draws by itself: it needs what pictures are made of, but none of the program's pictures.
 # It has no files either.
 list(FILTER SOURCES EXCLUDE REGEX
-  "/(rendering/(terminal|shiviz|perfetto|svg|text_width)|linearizability/(window|client_history)|storage/file_disk)[a-z_]*[.]cpp$")
+  "/(rendering/(terminal|shiviz|perfetto|svg|text_width)|linearizability/(window|client_history)|linearizability/history_lines|trace/merge|storage/file_disk)[a-z_]*[.]cpp$")
 
 # Small rather than fast: it is sent to every reader, and a run takes milliseconds either way.
 # Indexes have 64 bits and addresses 32 here; a log that is in memory is not longer than memory.
-# Several files are compiled as one: it takes half the time, and the module is the same size.
 add_executable(raft ${SOURCES})
-set_target_properties(raft PROPERTIES UNITY_BUILD ON)
+# Each group of files is compiled as one, so that they share their template instantiations.
+set_target_properties(raft PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+function(unity_group name) # unity_group(NAME REGEX); a later group takes files from an earlier one
+  set(files ${SOURCES})
+  list(FILTER files INCLUDE REGEX "/[.][.]/[.][.]/(${ARGN})")
+  set_source_files_properties(${files} PROPERTIES UNITY_GROUP ${name})
+endfunction()
+unity_group(stage "invariants|simulation")
+unity_group(nodes "simulation/(chapter_nodes|dynamic_|part_types)")
+unity_group(bugs "bugs")
+unity_group(scenario "scenario")
+unity_group(text "text|trace|rendering|tutor|playground")
+unity_group(base "core|background|clients|storage|linearizability|simulation/liveness_demand")
 target_include_directories(raft PRIVATE ${CODE})
 target_include_directories(raft SYSTEM PRIVATE ${HEADERS})
-target_compile_options(raft PRIVATE -Oz -flto -fno-exceptions -fno-rtti -fno-threadsafe-statics
+target_compile_options(raft PRIVATE -Oz -fno-exceptions -fno-rtti -fno-threadsafe-statics
   -fvisibility=hidden -Wall -Wextra -Wpedantic -Wconversion
-  -Wno-shorten-64-to-32 -Werror)
+  -Wno-shorten-64-to-32)
 # The headers are the same for all, and took longer to read than most files take to compile.
 target_precompile_headers(raft PRIVATE <fmt/format.h> <fmt/ranges.h> <nlohmann/json.hpp>
   <simulation/stage.h>)
 target_compile_options(raft PRIVATE "SHELL:-Xclang -fno-pch-timestamp")
-# A virtual function that nobody calls here is left out: the explorer's fingerprints of every node.
-target_compile_options(raft PRIVATE -fwhole-program-vtables -fvirtual-function-elimination)
 # Nothing here prints a fraction, and the C++ locale is a third of the module if fmt may ask for it.
 target_compile_definitions(raft PRIVATE FMT_HEADER_ONLY FMT_STATIC_THOUSANDS_SEPARATOR=','
-  FMT_USE_FLOAT=0 FMT_USE_DOUBLE=0 FMT_USE_LONG_DOUBLE=0 JSON_NOEXCEPTION)
-# Every bug and every rule that is left out makes a server of its own, and most of its functions are
-# the same as those of the others. Merged, they make the module half as large.
+  FMT_USE_FLOAT=0 FMT_USE_DOUBLE=0 FMT_USE_LONG_DOUBLE=0 JSON_NOEXCEPTION
+  RAFT_MINIMAL_INCLUDES)
 # A reactor is a library: it has no main. The stack is first in memory, so that an overflow is a trap
 # and not a broken heap.
-target_link_options(raft PRIVATE -Oz -flto -mexec-model=reactor -Wl,--strip-all -Wl,--gc-sections
-  -Wl,-O2 -Wl,-mllvm,-enable-merge-functions -Wl,--compress-relocations
-  -Wl,--stack-first -Wl,-z,stack-size=1048576)
+target_link_options(raft PRIVATE -mexec-model=reactor -Wl,--strip-all -Wl,--gc-sections -Wl,-O2
+  -Wl,--compress-relocations -Wl,--stack-first -Wl,-z,stack-size=1048576)
+if(RAFT_PUBLISH)
+  # Link-time optimization merges equal functions, and drops virtual functions that the page never
+  # calls, such as the model checker's fingerprints.
+  target_compile_options(raft PRIVATE -flto -fwhole-program-vtables -fvirtual-function-elimination)
+  target_link_options(raft PRIVATE -Oz -flto -Wl,-mllvm,-enable-merge-functions)
+endif()
 set_target_properties(raft PROPERTIES SUFFIX .wasm)

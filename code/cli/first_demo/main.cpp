@@ -1,0 +1,45 @@
+// The program `raft-demo`: the cluster demo of chapter 6 and nothing else. It needs less than half
+// of the code in `raft`, so a new reader sees a cluster sooner.
+//
+//   raft-demo [TRACE_FILE]      the same as: raft demo 6 [--trace TRACE_FILE]
+
+#include <cstdio>
+#include <exception>
+#include <string>
+
+#include "cli/commands/demos.h"
+#include "cli/console/exit_code.h"
+#include "cli/console/refuse.h"
+#include "cli/console/screen.h"
+#include "cli/files/trace_file.h"
+#include "cli/files/whole_file.h"
+
+namespace raft {
+namespace {
+
+int run_first_demo(const std::string& trace_file) {
+  if (!trace_file.empty()) {
+    if (const auto checked = check_trace_file(trace_file); !checked) return refuse(checked.error());
+  }
+  Telling telling({.screen = standard_output(ColourChoice::automatic), .trace_file = trace_file});
+  return demo_cluster(telling);
+}
+
+}  // namespace
+}  // namespace raft
+
+int main(int argc, char** argv) {
+  if (argc > 2 || (argc == 2 && argv[1][0] == '-')) {
+    std::fputs("usage: raft-demo [TRACE_FILE]\nFor other demos and options, use 'raft demo'.\n",
+               stderr);
+    return raft::exit_bad_input;
+  }
+  raft::clean_up_when_interrupted();
+  try {
+    const int code = raft::run_first_demo(argc == 2 ? argv[1] : "");
+    return std::fflush(stdout) == 0 ? code : raft::exit_failed;
+  } catch (const std::exception& error) {
+    std::fprintf(stderr, "raft-demo: %s\n", error.what());
+    return raft::exit_failed;
+  }
+}

@@ -1,0 +1,26 @@
+#pragma once
+/// @file
+/// The input that starts a read, and the consistency levels that a read can ask for.
+
+#include <cstdint>
+
+#include "node/input.h"
+
+namespace raft {
+
+// [read]
+/// How a read is kept from being old.
+enum class ReadPolicy : std::uint8_t {
+  verified,  ///< a majority confirms that the leader still leads
+  lease,     ///< the leader trusts its clock that nobody else can lead yet
+  local,     ///< not at all
+};
+
+/// Clients want to read the state machine. A driver asks once for all reads that have come.
+struct Read {
+  ReadPolicy policy = ReadPolicy::verified;
+  Ticket ticket = {};
+};
+// [read]-end
+
+}  // namespace raft
