@@ -35,7 +35,7 @@ def steps_of(table: Table, area: Area) -> Iterator[Step]:
         yield Step(f"test-{area.name}", area, "test", f"testing ({area.name})",
                    partial(run_tests, table, area))
     if area.command:
-        yield Step(f"run-{area.name}", area, "test", f"running {area.command[0]}",
+        yield Step(f"run-{area.name}", area, "test", f"checking ({area.name})",
                    partial(run_command, area.name, area.command))
 
 
