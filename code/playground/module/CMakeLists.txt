@@ -75,5 +75,9 @@ if(RAFT_PUBLISH)
   # calls, such as the model checker's fingerprints.
   target_compile_options(raft PRIVATE -flto -fwhole-program-vtables -fvirtual-function-elimination)
   target_link_options(raft PRIVATE -Oz -flto -Wl,-mllvm,-enable-merge-functions)
+  # Assertions store file names. Absolute ones would publish the path of the checkout.
+  cmake_path(SET ROOT NORMALIZE ${CODE}/..)
+  target_compile_options(raft PRIVATE
+    -ffile-prefix-map=${ROOT}= -ffile-prefix-map=${CMAKE_BINARY_DIR}/=)
 endif()
 set_target_properties(raft PROPERTIES SUFFIX .wasm)
