@@ -30,6 +30,12 @@ set_tests_properties(compat.headers PROPERTIES ENVIRONMENT
 
 # ---- programs
 
+include(CheckLinkerFlag)
+check_linker_flag(CXX -fuse-ld=gold RAFT_LINKS_WITH_GOLD) # faster than the default linker
+if(RAFT_LINKS_WITH_GOLD)
+  add_link_options(-fuse-ld=gold)
+endif()
+
 # compat_program(NAME SOURCE...). Frozen sources cannot be fixed, so their warnings are off.
 function(compat_program name)
   add_executable(compat-${name} EXCLUDE_FROM_ALL ${ARGN})
