@@ -28,7 +28,8 @@ TOOLS = {
           "--preset release") mkdir -p build/bin; : >build/build.ninja
              echo "CMAKE_HOME_DIRECTORY:INTERNAL=$PWD" >build/CMakeCache.txt ;;
           "--preset coverage") mkdir -p build/bin build/coverage; : >build/coverage/build.ninja ;;
-          *) cp raft-for-tests build/bin/raft
+          *) case "$*" in *raft-demo) program=raft-demo ;; *) program=raft ;; esac
+             cp raft-for-tests build/bin/$program
              [ ! -e broken ] || { printf "log.h:7: error: \\033[31moh\\n"; exit 1; }
              [ ! -e slow ] || { echo $$ >slow; sleep 60; }
              [ ! -e steps ] || { echo "[1/5] step"; sleep 60; } ;;
@@ -76,7 +77,7 @@ class SmallHouse(unittest.TestCase):
         for chapter in ("02-election", "06-cluster"):
             (self.root / "chapters" / chapter).mkdir(parents=True)
             (self.root / "chapters" / chapter / "demo.cpp").touch()
-        self.script(self.root / "raft-for-tests", 'echo "in $PWD: raft $*"')
+        self.script(self.root / "raft-for-tests", 'echo "in $PWD: ${0##*/} $*"')
         for name, body in TOOLS.items():
             note = f'echo "{name} $*" >>"{self.root}/calls"'
             self.script(self.root / "tools" / name, f"{note}\n{body}")
@@ -179,6 +180,12 @@ class SmallHouse(unittest.TestCase):
         self.script(self.root / "tools/esbuild", "exit 0")
         done = self.learn("demo", "2", "--seed", "3")
         self.assertIn("raft demo 2 --seed 3 --trace build/demo-2.html", done.stdout)
+
+    def test_the_first_demo_builds_only_its_own_program(self):
+        self.assertRegex(self.learn("demo").stdout, r"raft-demo build/demo-6[.]\w+\n")
+        self.assertNotIn("raft-program", self.calls())
+        self.assertIn("raft demo 6 --seed 3", self.learn("demo", "--seed", "3").stdout)
+        self.assertIn("raft demo 6 --trace", self.learn("demo").stdout)
 
     def test_a_demo_keeps_the_trace_that_was_asked_for(self):
         done = self.learn("demo", "2", "--trace", "mine.txt")
@@ -560,7 +567,7 @@ class SmallHouse(unittest.TestCase):
         os.killpg(first.pid, signal.SIGTERM)
         said, _ = second.communicate(timeout=60)
         self.assertEqual(second.returncode, 0, said)
-        self.assertIn("raft demo 6", said)
+        self.assertIn("raft-demo build/demo-6", said)
         self.assertEqual(first.wait(timeout=60), 143)
 
     def test_who_waits_can_be_interrupted(self):
