@@ -138,6 +138,7 @@ class EffectsOf {
   std::optional<SnapshotPiece> piece;
   Apply apply;
   std::vector<Answered> answers;  ///< to questions of this step or of earlier ones
+  Answer answer;                  ///< to this step's Propose or Reconfigure; also in `answers`
   bool message_refused = false;   ///< the input was a message that no honest server sends
   bool message_ignored = false;   ///< the input was a message that this server does not heed now
 
@@ -163,6 +164,7 @@ class EffectsOf {
     piece.reset();
     apply = {};
     answers.clear();
+    answer.emplace<std::monostate>();
     message_refused = false;
     message_ignored = false;
     entries_.step_ended();

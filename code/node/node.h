@@ -66,6 +66,11 @@ class Node : public Parts... {
   RAFT_IN_ONE_PIECE void step(const Asked& event, Effects& effects) {
     happen(event, effects);
   }
+  /// The same for a variant of messages and events.
+  template <class... Inputs>
+  void step(const std::variant<Inputs...>& input, Effects& effects) {
+    std::visit([&](const auto& one) { this->step_if_handled(one, effects); }, input);
+  }
 
   /// Begins again with what the disk kept. To be called on a new node, before its first step. False
   /// if this server cannot have saved that: then the disk is damaged, and the node must not run.
@@ -118,6 +123,14 @@ class Node : public Parts... {
   bool depart(ServerId to, M& message);
 
   template <class Event>
+  void step_if_handled(const Event& event, Effects& effects) {
+    if constexpr (std::same_as<Event, Message> || hears<Event>) {
+      step(event, effects);
+    } else {
+      effects.clear();
+    }
+  }
+  template <class Event>
   void happen(const Event& event, Effects& effects);
   void begin(Effects& effects);
   template <class M>
@@ -169,6 +182,9 @@ void Node<Parts...>::happen(const Event& event, Effects& effects) {
   begin(effects);
   tell(event);
   end();
+  if constexpr (std::same_as<Event, Propose> || std::same_as<Event, Reconfigure>) {
+    if (!effects.answers.empty()) effects.answer = effects.answer_to(event.ticket);
+  }
 }
 
 template <class... Parts>

@@ -1,6 +1,7 @@
 #include "simulation/dynamic_node.h"
 
 #include <bit>
+#include <concepts>
 #include <utility>
 #include <variant>
 
@@ -145,6 +146,9 @@ void DynamicNode::handle(const Event& event, Effects& effects) {
   begin(effects);
   tell(event);
   end();
+  if constexpr (std::same_as<Event, Propose> || std::same_as<Event, Reconfigure>) {
+    effects.answer = effects.answer_to(event.ticket);
+  }
 }
 
 template <class M>

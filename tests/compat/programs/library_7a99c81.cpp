@@ -35,7 +35,8 @@ void a_node_commits_a_command() {
   Effects effects;
   node.step(ElectionTimeout{}, effects);
   const std::vector<Command> commands{Command("x=1")};
-  node.step(Propose{commands}, effects);
+  node.step(Input{Propose{commands}}, effects);
+  check(std::holds_alternative<Accepted>(effects.answer), "the proposal is accepted");
   check(node.log[effects.apply.up_to].command == commands[0], "a single server applies x=1");
   check(!has_majority(ServerSet::first(1), ServerSet::first(2)), "one of two is no majority");
 }
