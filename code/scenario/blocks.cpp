@@ -35,9 +35,9 @@ std::string counted_line(std::string_view line, std::string_view counter, std::u
   }
 }
 
-class Writer {
+class Expander {
  public:
-  explicit Writer(const std::string& file_name) : context_{.file = file_name} {}
+  explicit Expander(const std::string& file_name) : context_{.file = file_name} {}
 
   WrittenOut write(std::string_view text) {
     std::vector<WrittenOutLine> lines;
@@ -141,7 +141,7 @@ int block_step(std::string_view line) {
 }
 
 WrittenOut written_out(std::string_view text, const std::string& file_name) {
-  return Writer(file_name).write(text);
+  return Expander(file_name).write(text);
 }
 
 }  // namespace raft
