@@ -35,7 +35,7 @@ include_patterns = ["docs/**", "chapters/**", "exercises/*/*/exercise.md",
 exclude_patterns = ["docs/_*", "build/**"]
 # E-book and PDF have neither the first screen, nor the reference, nor the pages for maintainers.
 exclude_patterns += (["docs/index.md", "docs/reference", "docs/architecture.md",
-                      "docs/contributing.md"]
+                      "docs/contributing.md", "docs/authoring.md"]
                      if bound else ["docs/epub.md"])
 source_suffix = {".md": "markdown"}
 myst_enable_extensions = ["colon_fence", "deflist"]

@@ -1,7 +1,7 @@
 /**
  * Prose beside a figure: the run plays, and stops at each moment of which the prose speaks. What
  * belongs to the moment is lit, and is in sight. In Markdown it is a container of this name, with a
- * scenario and a list; each item of the list begins with a moment (docs/contributing.md).
+ * scenario and a list; each item of the list begins with a moment (docs/authoring.md).
  */
 
 /** `text` is the list, `figure` what plays the run. */

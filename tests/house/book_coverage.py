@@ -74,7 +74,7 @@ def main():
     from regions import MARKER
     pages = [page for folder in ("chapters", "docs")
              for page in sorted((asked.root / folder).rglob("*.md"))
-             if page.name != "contributing.md"]
+             if page.name not in ("contributing.md", "authoring.md")]  # their listings are examples
     found = shows(asked.root, pages)
     bad = once = all_lines = 0
     for module in asked.module or MODULES:
