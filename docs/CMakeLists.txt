@@ -22,7 +22,7 @@ add_custom_command(
 # No -j: parallel Sphinx copies its environment between processes, and each has its own caches.
 add_custom_target(book
   COMMAND ${CMAKE_COMMAND} -E env RAFT_BUILD=${CMAKE_BINARY_DIR}
-          ${SPHINX} -q -W --keep-going -b html -c docs -d ${BOOK}/doctrees . ${BOOK}/html
+          sh docs/run-sphinx.sh ${SPHINX} ${BOOK}/doctrees -b html . ${BOOK}/html
   COMMAND /usr/bin/python3 tests/house/links.py ${BOOK}/html
   DEPENDS ${BOOK}/doxygen/xml/index.xml
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
@@ -38,7 +38,7 @@ endif()
 # The same as an e-book: `cmake --build --preset release --target book-epub`.
 add_custom_target(book-epub
   COMMAND ${CMAKE_COMMAND} -E env RAFT_BUILD=${CMAKE_BINARY_DIR}
-          ${SPHINX} -q -W --keep-going -j 2 -t for_epub -b epub -c docs -d ${BOOK}/epub-doctrees
+          sh docs/run-sphinx.sh ${SPHINX} ${BOOK}/epub-doctrees -j 2 -t for_epub -b epub
           . ${BOOK}/epub
   COMMAND /usr/bin/python3 docs/_ext/epub_finish.py ${BOOK}/epub/Abookthatruns.epub ${BOOK}/book.epub
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
@@ -48,7 +48,7 @@ add_custom_target(book-epub
 # The same to be printed: one page, which a browser prints. `./learn book pdf` makes both.
 add_custom_target(book-single
   COMMAND ${CMAKE_COMMAND} -E env RAFT_BUILD=${CMAKE_BINARY_DIR}
-          ${SPHINX} -q -W --keep-going -j 2 -t for_pdf -b singlehtml -c docs -d ${BOOK}/pdf-doctrees
+          sh docs/run-sphinx.sh ${SPHINX} ${BOOK}/pdf-doctrees -j 2 -t for_pdf -b singlehtml
           . ${BOOK}/single
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   COMMENT "Making the book as one page"

@@ -21,6 +21,7 @@ namespace raft {
 class DynamicNode;
 struct SharedParts;
 
+/// @cond
 namespace dynamic {
 
 /// A list of types, each of which has an index.
@@ -59,6 +60,7 @@ using EventTypes = Vocabulary<Message>::EventTypes;
 using QuestionTypes = Vocabulary<Message>::QuestionTypes;
 
 }  // namespace dynamic
+/// @endcond
 
 /// The state of one part of one node. Not thread-safe.
 class DynamicPart {

@@ -21,6 +21,7 @@ house_test(tiers ../runner/tiers_test.py)
 house_test(test_runner ../runner/run_tests_test.py)
 house_test(book_directives book_directives_test.py)
 house_test(pictures pictures_test.py)
+house_test(run_sphinx run_sphinx_test.py)
 house_test(clauses clauses.py ${PROJECT_SOURCE_DIR})
 house_test(book_shows_every_line book_coverage.py ${PROJECT_SOURCE_DIR})
 
