@@ -37,6 +37,8 @@ def read(export, root):
     for path in sorted((root / "code").glob("*/*")):
         if path.suffix not in (".h", ".cpp"):
             continue
+        if path.parent.name == "service":
+            continue  # the coverage preset does not build raftd
         source = text_of(path)
         if path in files:
             cover = Cover.of_file(files[path], source)

@@ -54,6 +54,10 @@ class Goals(SmallHouse):
         self.file("election/election.h", lines=100, missed=1)
         self.assertEqual(self.below(), ["election/election.h"])
 
+    def test_the_service_is_not_counted_because_it_is_not_built(self):
+        self.file("service/member.cpp", lines=10, missed=9)
+        self.assertEqual(self.below(), [])
+
     def test_the_rest_must_run_to_nine_tenths(self):
         self.file("cli/screen.cpp", lines=10, missed=1)
         self.assertEqual(self.below(), [])
