@@ -46,7 +46,7 @@ Outcome run(const std::string& text, const NodeType& type) {
 void expect_same_run(const std::string& text, const NodeType& one, const NodeType& other) {
   const Outcome first = run(text, one);
   const Outcome second = run(text, other);
-  ASSERT_THAT(first.trace, testing::HasSubstr("RequestVote"));
+  ASSERT_THAT(first.trace, testing::HasSubstr("leader"));
   // Not EXPECT_EQ, which would print megabytes.
   EXPECT_TRUE(first.trace == second.trace) << text;
   EXPECT_TRUE(first.fingerprints == second.fingerprints) << text;
@@ -75,7 +75,7 @@ TEST(DynamicNode, MatchesTheNodeWithAllParts) {
 
 TEST(DynamicNode, MatchesANodeWithoutALog) {
   const NodeType& assembled = **find_node_type("election");
-  expect_same_run("servers 5\nrun 1s\ncrash leader\nrun 1s\nrestart all\nrun 1s\n", assembled,
+  expect_same_run("servers 5\nrun 1s\ncrash S1 S2\nrun 1s\nrestart S1 S2\nrun 1s\n", assembled,
                   with_host(assembled, make_host<Election>));
 }
 

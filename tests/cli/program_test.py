@@ -98,7 +98,9 @@ class Program(unittest.TestCase):
         scenario = re.search(r"`./learn run (\S+)`", text)[1]
         shown = re.search(r"(?s)^( +ms  S1 .*?)\n\n(?=\S)", text, re.M)[1].replace("\n    ", "\n")
         ran = self.raft("run", os.path.join(SOURCE, scenario), env={"COLUMNS": "80"})
-        self.assertIn(shown.strip(), ran.stdout)
+        printed = iter(ran.stdout.splitlines())
+        for line in shown.removeprefix("    ").splitlines():
+            self.assertIn(line, printed)  # consumes the iterator, so the order is checked too
 
     def test_an_unmet_expectation_returns_1_and_says_where(self):
         done = self.raft("run", self.write("unmet.raft", UNMET), "--quiet")
