@@ -103,7 +103,7 @@ void bugs_and_faults_have_their_old_names() {
 }  // namespace
 }  // namespace raft
 
-int main() {
+int main() {  // NOLINT(bugprone-exception-escape): an exception should fail the test
   raft::a_node_commits_a_command();
   raft::the_simulator_records_a_run();
   check(raft::detects_double_vote(true), "invariants are checked if `judge` is true");
