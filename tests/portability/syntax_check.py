@@ -61,14 +61,16 @@ def parse_unit(entry: dict[str, str]) -> Unit:
 
 
 def select_units(units: list[Unit], build: Path, patterns: list[str]) -> list[Unit]:
-    readers_copies = Path(__file__).resolve().parents[2] / "my"
+    root = Path(__file__).resolve().parents[2]
+    readers_copies = root / "my"
     selected: dict[object, Unit] = {}
     for unit in units:
         if all(source.is_relative_to(build) for source in unit.sources):
             continue
         if any(path.is_relative_to(readers_copies) for path in unit.include_directories):
             continue
-        if patterns and not any(text in str(path) for text in patterns for path in unit.sources):
+        names = [os.path.relpath(path, root) for path in unit.sources]
+        if patterns and not any(text in name for text in patterns for name in names):
             continue
         # An exercise's starter and solution share a source and differ in their include path.
         selected.setdefault((unit.sources, unit.include_directories), unit)
