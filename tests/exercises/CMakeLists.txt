@@ -36,7 +36,7 @@ foreach(fact ${facts})
   endif()
 endforeach()
 
-if(RAFT_PROVES_EXERCISES_IN_CPP AND TARGET exercise-2-2-solution-sanitized)
+if(RAFT_PROVES_EXERCISES_IN_CPP)
   add_test(NAME exercises.2-2-sanitized COMMAND exercise-2-2-solution-sanitized)
 endif()
 
