@@ -21,7 +21,7 @@ author = "The authors of the book"
 copyright = author
 language = "en"
 
-extensions = ["made_into", "myst_parser", "breathe", "sphinx_copybutton", "listing", "scenario",
+extensions = ["made_into", "myst_parser", "breathe", "sphinx_copybutton", "listing", "plain_listing", "scenario",
               "headers", "reference_xml", "boxes", "prediction", "command", "clauses",
               "reactions", "house", "reading", "exercises", "playground", "trial", "epub_order",
               "terms", "runs", "figures", "numbered", "light_pages", "picture", "one_page",

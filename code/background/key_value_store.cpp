@@ -56,6 +56,7 @@ std::string KeyValueStore::apply(std::string_view command) {
   if (is("get", 1)) return get(words[1]);
   if (is("del", 1)) return remove(words[1]);
   if (is("cas", 3)) return compare_and_set(words[1], words[2], words[3]);
+  if (is("book", 2)) return values_.contains(words[1]) ? "taken" : put(words[1], words[2]);
   if (is("add", 2)) return add(words[1], words[2]);
   return "error: expected a command like x=1, get x, del x, cas x 1 2 or add x 5";
 }

@@ -7,6 +7,7 @@
 ///     get x        the value of x                                      -> 1, or nothing
 ///     del x        x has no value from now on                          -> ok, or nothing
 ///     cas x 1 2    put x=2 if `get x` would answer 1                   -> ok, or failed
+///     book 7A Ada  put 7A=Ada if 7A has no value                       -> ok, or taken
 ///     add x 5      add 5 to x; no value counts as 0                    -> 5 (the new value)
 ///
 /// The grammar, in which words are separated by exactly one blank:

@@ -30,7 +30,7 @@ template <class Server, std::size_t count>
 void add_version(std::vector<NodeType>& types, const char* version,
                  std::span<const char* const, count> rule_names) {
   NodeType type;
-  type.name = version;
+  type.name = std::string("plain-") + version;
   type.replicates = plain_host::HasLog<Server>;
   type.changes_members = plain_host::ChangesVoters<Server>;
   type.make = make_plain_host<Server, -1>;
@@ -62,7 +62,7 @@ std::span<const NodeType> plain_node_types() {
 const NodeType* find_plain_node_type(std::string_view version, std::string_view without) {
   for (const NodeType& type : plain_node_types()) {
     const std::string_view disabled = type.without.empty() ? std::string_view() : type.without[0];
-    if (type.name == version && disabled == without) return &type;
+    if (type.name == "plain-" + std::string(version) && disabled == without) return &type;
   }
   return nullptr;
 }

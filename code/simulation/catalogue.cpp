@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "plain_host/plain_nodes.h"
 #include "simulation/chapter_nodes.h"
 #include "text/nearest_word.h"
 
@@ -14,6 +15,7 @@ std::vector<NodeType> all_types() {
   add_compacting_nodes(types);
   add_reading_nodes(types);
   add_available_nodes(types);
+  for (const NodeType& plain : plain_node_types()) types.push_back(plain);
   return types;
 }
 
@@ -64,7 +66,10 @@ std::expected<const NodeType*, std::string> find_node_variant(
   NodeName wanted{std::string(name), rules};
   std::erase_if(wanted.without,
                 [&](const std::string& rule) { return std::ranges::count(without, rule) == 0; });
-  return &*std::ranges::find_if(types(), [&](const NodeName& type) { return type == wanted; });
+  const auto found =
+      std::ranges::find_if(types(), [&](const NodeName& type) { return type == wanted; });
+  if (found != types().end()) return &*found;
+  return std::unexpected("node '" + std::string(name) + "' can disable only one rule at a time");
 }
 
 }  // namespace raft

@@ -1,0 +1,113 @@
+#!/usr/bin/python3
+"""Selects declarations from the plain Raft, and finds the lines that a version adds.
+
+    plain_source.py VERSION[/main] NAME...    prints a listing, with + before each new line
+    plain_source.py VERSION[/main] --new      names the declarations that are new or changed
+"""
+
+import difflib
+import re
+import sys
+import textwrap
+from dataclasses import dataclass
+from pathlib import Path
+
+PLAIN = Path(__file__).resolve().parents[2] / "code" / "plain"
+VERSIONS = ["election", "replication", "safety", "membership"]
+CONTAINERS = ("Server", "Cluster")  # structs whose members are listed one by one
+TYPE = re.compile(r"(?:struct|enum class|using) (\w+)")
+NAME = re.compile(r"(\w+)(?:\(| =|;)")
+
+
+@dataclass
+class Listing:
+    """Lines of one file. `new` has the positions of those that the previous version lacks."""
+
+    path: Path
+    lines: list[str]
+    new: list[int]
+
+
+def path_of(source: str) -> Path:
+    """The file for "safety" or "safety/main"."""
+    version, _, driver = source.partition("/")
+    if version not in VERSIONS or driver not in ("", "main"):
+        raise LookupError(f"no source '{source}'; use one of {VERSIONS}, optionally with /main")
+    return PLAIN / version / ("main.cpp" if driver else "raft.h")
+
+
+def new_lines(path: Path) -> set[int]:
+    """The positions of the lines that differ from the previous version, ignoring spaces."""
+    def words(file: Path) -> list[str]:
+        return ["".join(line.split()) for line in file.read_text(encoding="utf-8").splitlines()]
+
+    position = VERSIONS.index(path.parent.name)
+    now = words(path)
+    before = words(PLAIN / VERSIONS[position - 1] / path.name) if position > 0 else []
+    changes = difflib.SequenceMatcher(a=before, b=now, autojunk=False).get_opcodes()
+    return {i for kind, _, _, first, end in changes if kind != "equal"
+            for i in range(first, end) if now[i]}
+
+
+def declarations(lines: list[str]) -> dict[str, range]:
+    """Each type, function and member of a container, with the comment above it."""
+    found: dict[str, range] = {}
+    start = 0
+    while start < len(lines):
+        code = lines[start].split("//")[0].strip()
+        match = TYPE.match(code) or NAME.search(code)
+        if not match or code.startswith(("#", "using namespace")) or (
+                match[1] in CONTAINERS and code.startswith("struct")):
+            start += 1
+            continue
+        end = start
+        while not is_complete(lines[start:end + 1]):
+            end += 1
+        first = start
+        while re.match(r" *// (?!----)", lines[first - 1]):
+            first -= 1
+        found[match[1]] = range(first, end + 1)
+        start = end + 1
+    return found
+
+
+def is_complete(lines: list[str]) -> bool:
+    """Whether these lines end a declaration."""
+    code = "".join(line.split("//")[0] for line in lines).rstrip()
+    return code.count("{") == code.count("}") and code.endswith((";", "}"))
+
+
+def listing(source: str, names: list[str]) -> Listing:
+    """The named declarations, or the whole file if there are no names."""
+    path = path_of(source)
+    lines = path.read_text(encoding="utf-8").splitlines()
+    known = declarations(lines)
+    chosen: list[int | None] = [] if names else list(range(len(lines)))
+    for name in names:
+        if name not in known:
+            raise LookupError(f"no '{name}' in {source}; there are: {', '.join(known)}")
+        if chosen and chosen[-1] != known[name].start - 1:
+            chosen.append(None)
+        chosen.extend(known[name])
+    text = textwrap.dedent("\n".join("" if i is None else lines[i] for i in chosen))
+    new = new_lines(path)
+    return Listing(path, text.splitlines(), [at for at, i in enumerate(chosen) if i in new])
+
+
+def main(source: str, names: list[str]) -> None:
+    if names == ["--new"]:
+        path = path_of(source)
+        new = new_lines(path)
+        known = declarations(path.read_text(encoding="utf-8").splitlines())
+        print(*(name for name, lines in known.items() if new.intersection(lines)))
+        return
+    shown = listing(source, names)
+    for position, line in enumerate(shown.lines):
+        print("+" if position in shown.new else " ", line)
+
+
+if __name__ == "__main__":
+    try:
+        main(sys.argv[1], sys.argv[2:])
+    except (LookupError, OSError) as problem:
+        sys.exit(f"{problem}\n{__doc__}")
