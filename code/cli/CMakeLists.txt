@@ -11,7 +11,7 @@ add_library(raft-console OBJECT ${DEMO_CONSOLE} ${FIRST_DEMO})
 target_link_libraries(raft-console PRIVATE raft-server fmt::fmt)
 add_executable(raft-demo first_demo/main.cpp)
 target_link_libraries(raft-demo PRIVATE raft-stage raft-linearizability raft-nodes raft-text
-  raft-console raft-server raft-player fmt::fmt)
+  raft-plain-host raft-console raft-server raft-player fmt::fmt)
 
 file(GLOB CLI_SOURCES CONFIGURE_DEPENDS console/*.cpp files/*.cpp processes/*.cpp)
 list(REMOVE_ITEM CLI_SOURCES ${DEMO_CONSOLE})

@@ -38,6 +38,25 @@ constexpr auto sentences = std::to_array<std::pair<std::string_view, std::string
     {"UncommittedLimit",
      "A leader refuses commands when too many of its entries wait to be committed."},
     {"KnownVoters", "A server refuses a joint configuration whose old voters are strangers to it."},
+    // The marked lines of the plain Raft.
+    {"one-vote-per-term", "A server grants its vote to at most one candidate in each term."},
+    {"reject-stale-term", "A server rejects a message whose term is lower than its own."},
+    {"consistency-check",
+     "A follower rejects AppendEntries unless its log has the entry before the new ones."},
+    {"truncate-conflict", "A follower deletes a conflicting entry and every entry after it."},
+    {"commit-on-quorum", "A leader commits an entry only when a majority has stored it."},
+    {"election-restriction",
+     "A voter denies its vote if its own log is more up-to-date than the candidate's."},
+    {"commit-current-term", "A leader commits by counting replicas only for entries of its term."},
+    {"persist-term", "A server's current term survives a restart."},
+    {"persist-vote", "A server's vote survives a restart."},
+    {"persist-log", "A server's log survives a restart."},
+    {"one-change-at-a-time",
+     "A leader rejects a membership change until the previous one is committed."},
+    {"commit-before-change",
+     "A leader rejects a membership change until it has committed an entry in its term."},
+    {"joint-consensus",
+     "A change of several servers goes through a joint configuration, which needs both majorities."},
 });
 
 }  // namespace

@@ -1,8 +1,11 @@
-#include "plain_host/plain_nodes.h"
+/// @file
+/// Registers each version of the plain Raft (code/plain/), and its variants with one rule disabled.
 
 #include <array>
 #include <cstddef>
 #include <memory>
+#include <span>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -11,6 +14,8 @@
 #include "plain_host/switchable/membership.h"
 #include "plain_host/switchable/replication.h"
 #include "plain_host/switchable/safety.h"
+#include "simulation/catalogue.h"
+#include "simulation/chapter_nodes.h"
 
 namespace raft {
 namespace {
@@ -45,26 +50,13 @@ void add_version(std::vector<NodeType>& types, const char* version,
 
 }  // namespace
 
-std::span<const NodeType> plain_node_types() {
-  static const std::vector<NodeType> all = [] {
-    std::vector<NodeType> types;
-    add_version<plain_election::Server>(types, "election", std::span(plain_election::rule_names));
-    add_version<plain_replication::Server>(types, "replication",
-                                           std::span(plain_replication::rule_names));
-    add_version<plain_safety::Server>(types, "safety", std::span(plain_safety::rule_names));
-    add_version<plain_membership::Server>(types, "membership",
-                                          std::span(plain_membership::rule_names));
-    return types;
-  }();
-  return all;
-}
-
-const NodeType* find_plain_node_type(std::string_view version, std::string_view without) {
-  for (const NodeType& type : plain_node_types()) {
-    const std::string_view disabled = type.without.empty() ? std::string_view() : type.without[0];
-    if (type.name == "plain-" + std::string(version) && disabled == without) return &type;
-  }
-  return nullptr;
+void add_plain_nodes(std::vector<NodeType>& types) {
+  add_version<plain_election::Server>(types, "election", std::span(plain_election::rule_names));
+  add_version<plain_replication::Server>(types, "replication",
+                                         std::span(plain_replication::rule_names));
+  add_version<plain_safety::Server>(types, "safety", std::span(plain_safety::rule_names));
+  add_version<plain_membership::Server>(types, "membership",
+                                        std::span(plain_membership::rule_names));
 }
 
 }  // namespace raft

@@ -2,7 +2,7 @@
 # marked "// rule: NAME" under a run-time switch. Skipping such a line equals deleting it, and this
 # way each version is compiled once instead of once for each rule.
 function(make_switchable_plain_raft version directory)
-  set(source ${PROJECT_SOURCE_DIR}/code/plain/${version}/raft.h)
+  set(source ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../plain/${version}/raft.h)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
   file(READ ${source} text)
 
@@ -27,4 +27,13 @@ function(make_switchable_plain_raft version directory)
   # Writing the same text again would recompile it.
   file(WRITE ${directory}/${version}.h.new "${text}")
   file(COPY_FILE ${directory}/${version}.h.new ${directory}/${version}.h ONLY_IF_DIFFERENT)
+endfunction()
+
+# Lets a target include "plain_host/switchable/VERSION.h".
+function(include_switchable_plain_raft target)
+  set(generated ${CMAKE_CURRENT_BINARY_DIR}/generated)
+  foreach(version election replication safety membership)
+    make_switchable_plain_raft(${version} ${generated}/plain_host/switchable)
+  endforeach()
+  target_include_directories(${target} PRIVATE ${generated})
 endfunction()

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "plain_host/plain_nodes.h"
 #include "simulation/chapter_nodes.h"
 #include "text/nearest_word.h"
 
@@ -15,7 +14,7 @@ std::vector<NodeType> all_types() {
   add_compacting_nodes(types);
   add_reading_nodes(types);
   add_available_nodes(types);
-  for (const NodeType& plain : plain_node_types()) types.push_back(plain);
+  add_plain_nodes(types);
   return types;
 }
 

@@ -1,4 +1,4 @@
-test_program(plain-tests raft-plain-host plain_raft_test.cpp)
+test_program(plain-tests raft-simulation plain_raft_test.cpp)
 target_link_libraries(plain-tests PRIVATE own-raft-battery)
 add_test(NAME plain.simulated COMMAND plain-tests --gtest_brief=1)
 add_test(NAME plain.programs

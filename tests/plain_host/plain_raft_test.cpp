@@ -18,8 +18,8 @@
 #include "campaign/campaign.h"
 #include "explorer/beginning.h"
 #include "explorer/search.h"
-#include "plain_host/plain_nodes.h"
 #include "scenario/scenario_run.h"
+#include "simulation/catalogue.h"
 
 namespace raft::plain_raft_test {
 namespace {
@@ -30,7 +30,9 @@ std::filesystem::path in_checkout(std::string_view path) {
   return std::filesystem::path(RAFT_SOURCE_DIR) / path;
 }
 
-const NodeType& version(std::string_view name) { return *find_plain_node_type(name); }
+const NodeType& version(std::string_view name, std::string_view without = "") {
+  return *find_node_type("plain-" + std::string(name), without).value();
+}
 
 void expect_passes_levels(std::string_view name, std::initializer_list<unsigned> numbers) {
   const auto levels = read_levels(in_checkout(level_directory), RAFT_SOURCE_DIR);
@@ -78,7 +80,7 @@ TEST(PlainRaft, the_model_checker_finds_no_violation) {
 }
 
 TEST(PlainRaft, the_model_checker_finds_a_forgotten_vote) {
-  const NodeType& node = *find_plain_node_type("safety", "persist-vote");
+  const NodeType& node = version("safety", "persist-vote");
   EXPECT_EQ(explore(node, 3, {.terms = 1, .crashes = 1}).end, SearchEnd::violated);
 }
 
@@ -116,16 +118,15 @@ std::string violation_in(std::string_view scenario, const NodeType& node) {
 
 TEST(PlainRaft, removing_a_marked_rule_violates_its_invariant) {
   for (const Rule& rule : rules) {
-    const NodeType* without = find_plain_node_type("membership", rule.name);
-    ASSERT_NE(without, nullptr) << rule.name;
-    EXPECT_EQ(violation_in(rule.scenario, *without), rule.invariant) << rule.name;
+    const NodeType& without = version("membership", rule.name);
+    EXPECT_EQ(violation_in(rule.scenario, without), rule.invariant) << rule.name;
     EXPECT_EQ(violation_in(rule.scenario, version("membership")), "none") << rule.name;
   }
 }
 
 TEST(PlainRaft, every_marked_rule_is_tested) {
-  for (const NodeType& node : plain_node_types()) {
-    for (const std::string& name : node.without) {
+  for (const char* node : {"election", "replication", "safety", "membership"}) {
+    for (const std::string& name : rules_of(version(node).name)) {
       EXPECT_EQ(std::ranges::count(rules, name, &Rule::name), 1) << name;
     }
   }

@@ -29,7 +29,8 @@ file(CREATE_LINK ${FMT_HEADERS}/fmt ${HEADERS}/fmt SYMBOLIC)
 file(CREATE_LINK ${JSON_HEADERS}/nlohmann ${HEADERS}/nlohmann SYMBOLIC)
 
 set(FOLDERS core text background node election replication safety membership storage clients
-  linearizability trace rendering invariants simulation scenario bugs tutor playground playground/module)
+  linearizability trace rendering invariants simulation plain_host scenario bugs tutor playground
+  playground/module)
 list(TRANSFORM FOLDERS REPLACE "(.+)" "${CODE}/\\1/*.cpp" OUTPUT_VARIABLE PATTERNS)
 file(GLOB SOURCES CONFIGURE_DEPENDS ${PATTERNS})
 # The page draws by itself: it needs what pictures are made of, but none of the program's pictures.
@@ -53,6 +54,8 @@ unity_group(bugs "bugs")
 unity_group(text "text|trace|rendering|scenario|tutor|playground")
 unity_group(base "core|background|clients|storage|linearizability|simulation/liveness_demand")
 target_include_directories(raft PRIVATE ${CODE})
+include(${CODE}/plain_host/switchable.cmake)
+include_switchable_plain_raft(raft)
 target_include_directories(raft SYSTEM PRIVATE ${HEADERS})
 target_compile_options(raft PRIVATE -Oz -fno-exceptions -fno-rtti -fno-threadsafe-statics
   -fvisibility=hidden -Wall -Wextra -Wpedantic -Wconversion
