@@ -15,18 +15,18 @@ const yesOrNo = (flag) => (flag ? 'yes' : 'no');
 
 // In the order in which they are shown. A reply speaks of what belongs to its answer.
 const known = {
-  last_log: ({ last_log: { index, term } }) => ['its log ends', `at ${place(index)}, term ${term}`],
-  granted: (sent) => ['vote', yesOrNo(sent.granted)],
+  last_log: ({ last_log: { index, term } }) => ['last log entry', `${place(index)}, term ${term}`],
+  granted: (sent) => ['vote granted', yesOrNo(sent.granted)],
   entries: (sent) => ['entries', sent.entries.map(entryText).join(', ') || 'none: a heartbeat'],
-  prev: (sent) => ['after', `${place(sent.prev.index)}, term ${sent.prev.term}`],
-  commit: (sent) => ['committed up to', place(sent.commit)],
-  success: (sent) => ['answer', yesOrNo(sent.success)],
-  match: (sent) => sent.success && ['logs agree up to', place(sent.match)],
-  prev_index: (sent) => !sent.success && ['nothing matches at', place(sent.prev_index)],
-  conflict: (sent) => !sent.success && ['try after', place(sent.conflict.index)],
+  prev: (sent) => ['previous entry', `${place(sent.prev.index)}, term ${sent.prev.term}`],
+  commit: (sent) => ['leader commit', place(sent.commit)],
+  success: (sent) => ['success', yesOrNo(sent.success)],
+  match: (sent) => sent.success && ['match index', place(sent.match)],
+  prev_index: (sent) => !sent.success && ['mismatch at', place(sent.prev_index)],
+  conflict: (sent) => !sent.success && ['retry after', place(sent.conflict.index)],
 };
 
-/** Of a sent message: `[['vote', 'yes']]`. */
+/** Of a sent message: `[['vote granted', 'yes']]`. */
 export function contentsOf(sent) {
   const fields = Object.keys(sent).filter((field) => !envelope.has(field));
   const others = fields.filter((field) => !known[field]);

@@ -16,7 +16,8 @@
  *     lit       { servers: Set of names, messages: Set of numbers }: what is emphasised
  *     selected  { kind, ... } as given to `pick`, or null
  * `pick` hears { kind: 'server', name }, { kind: 'message', id } or
- * { kind: 'entry', server, index }; null makes it a picture, in which nothing is a button.
+ * { kind: 'entry', server, index }; null makes it a picture, in which nothing is a button. `inRows`
+ * always draws the logs as aligned rows below the ring.
  */
 
 import { connected } from './model.js';
@@ -27,12 +28,13 @@ import { byNumber } from './trace.js';
 import { columnsOf } from './strip.js';
 import { Keyed, make, say, set } from './svg.js';
 import { Taken } from './taken.js';
-import { roleText } from './words.js';
+import { place, roleText } from './words.js';
 
 const usualSize = { width: 600, height: 600 };
 
 export class Ring {
-  constructor(svg, { pick = () => {} } = {}) {
+  constructor(svg, { pick = () => {}, inRows = false } = {}) {
+    this.inRows = inRows;
     this.svg = svg;
     this.pick = pick;
     set(svg, { class: pick ? 'ring' : 'ring is-picture', role: pick ? 'group' : 'img' });
@@ -41,6 +43,7 @@ export class Ring {
     const layer = (name) => svg.appendChild(make('g', { class: name }));
     this.links = new Keyed(layer('links'), () => make('line'));
     this.walls = new Keyed(layer('walls'), () => make('line', { class: 'wall' }));
+    this.indexes = new Keyed(layer('indexes'), () => make('text', { class: 'log-index' }));
     const trails = layer('trails');
     this.servers = new Keyed(layer('servers'), (spot) => makeServer(spot.name, pick));
     this.messages = new Keyed(layer('messages'), ({ flight }) => makeMessage(flight, trails));
@@ -69,13 +72,13 @@ export class Ring {
     const key = [names, logs, this.room.width, this.room.height].join();
     if (key === this.placedFor) return this.places;
     this.placedFor = key;
-    this.size = sizeFor(names, this.room, logs);
-    this.places = placesOf(names, this.size, logs);
+    this.size = sizeFor(names, this.room, logs, this.inRows);
+    this.places = placesOf(names, this.size, logs, this.inRows);
     set(this.svg, { viewBox: `0 0 ${this.size.width} ${this.size.height}` });
     // A page that scrolls gives the picture as much as it needs.
     const { style, classList } = this.svg.parentElement ?? this.svg;
     style.setProperty('--rack', `${this.places.rows}px`);
-    style.setProperty('--ring', `${heightFor(names, this.room.width, logs)}px`);
+    style.setProperty('--ring', `${heightFor(names, this.room.width, logs, this.inRows)}px`);
     classList.toggle('is-tight', this.places.ring.height < 320); // no room for a button in it
     return this.places;
   }
@@ -158,6 +161,14 @@ export class Ring {
       columns: racked && !rack ? [] : columnsOf(all, room),
       leader: leaderOf(all),
     };
+    this.indexes.show(
+      rack ? scene.columns : [],
+      ({ index }) => index,
+      (label, { index, x, width }) => {
+        set(label, { x: rack.x + x + width / 2, y: rack.top - 3 });
+        say(label, place(index));
+      },
+    );
     this.servers.show(
       present,
       ({ name }) => name,

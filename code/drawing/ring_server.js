@@ -131,7 +131,7 @@ function drawRow({ card, strip, stripGroup, row }, server, spot, scene) {
 function shortWords(server) {
   const term = server.up && server.term > 0 ? `term ${server.term}` : '';
   const plain = server.up && server.role === 'follower';
-  const role = plain ? term || 'follower' : server.up ? server.role : 'stopped';
+  const role = plain ? term || 'follower' : server.up ? server.role : 'crashed';
   return [role, [plain ? '' : term, detailOf(server)].filter(Boolean).join(', ')];
 }
 

@@ -44,7 +44,7 @@ const draw = {
         make('path', { class: 'wave', d: `M${x - 10} ${at + 2}q5 -6 10 -2t10 -2` }),
       ),
     ]);
-    const words = quiet > 0 ? make('title', {}, 'only heartbeats without news') : '';
+    const words = quiet > 0 ? make('title', {}, 'heartbeats only') : '';
     return make(
       'g',
       { class: 'break' },

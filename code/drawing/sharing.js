@@ -18,7 +18,7 @@ export function share(fragmentWith) {
       said.textContent = 'Copied.';
     } catch {
       address.select();
-      said.textContent = 'This browser wants you to copy it yourself.';
+      said.textContent = 'The browser blocked copying. Copy the selected link yourself.';
     }
   };
   const question = h('input', { maxlength: 200, autocomplete: 'off', input: write });

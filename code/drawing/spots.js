@@ -7,37 +7,38 @@
  *
  * A spot is { name, angle, x, y, above, radius, width }; `rack` is { x, top, pitch, room }, or null
  * if no logs stand in one; `racked` says whether they would; `ring` is the size of what is left for
- * the servers, and `rows` the height that the rack takes from it.
+ * the servers, and `rows` the height that the rack takes from it. With `inRows`, the logs are in
+ * the rack even if there is room beside the servers.
  */
 
 import { discRadius } from './ring_server.js';
 
 const margin = 12; // around the rack
 
-const isCrowded = (names, { width }) => names.length > (width < 480 ? 4 : 5);
+const isCrowded = (names, { width }, inRows) => inRows || names.length > (width < 480 ? 4 : 5);
 const isFlat = ({ width, height }) => width >= 560 && height < 290;
 const pitchOf = (size) => (size.width < 480 || isFlat(size) ? 24 : 26); // from row to row
 const rowsOf = (names, size, hasLogs) => (hasLogs ? names.length * pitchOf(size) + 2 * margin : 0);
 
 /** The height in which the ring of these servers is round, for a page that can choose. */
-export function heightFor(names, width, hasLogs) {
+export function heightFor(names, width, hasLogs, inRows = false) {
   const size = { width, height: Infinity };
-  return isCrowded(names, size) ? rowsOf(names, size, hasLogs) + 260 : 350;
+  return isCrowded(names, size, inRows) ? rowsOf(names, size, hasLogs) + 260 : 350;
 }
 
 /** The size in which to draw: that of the `room`, or, where something would be cut off in it, a
  * larger one of the same shape, to be shrunk. */
-export function sizeFor(names, room, hasLogs) {
+export function sizeFor(names, room, hasLogs, inRows = false) {
   const ring = names.length > 6 ? 250 : 215;
   const rows = rowsOf(names, room, hasLogs);
-  const upright = isCrowded(names, room) ? ring + rows : hasLogs ? 290 : 240;
+  const upright = isCrowded(names, room, inRows) ? ring + rows : hasLogs ? 290 : 240;
   if (room.height >= (isFlat(room) ? Math.max(ring, rows) : upright)) return room;
-  return sizeFor(names, { width: room.width * 1.04, height: room.height * 1.04 }, hasLogs);
+  return sizeFor(names, { width: room.width * 1.04, height: room.height * 1.04 }, hasLogs, inRows);
 }
 
 /** The places for servers of these names; `size` is `{ width, height }` in pixels. */
-export function placesOf(names, size, hasLogs) {
-  const racked = isCrowded(names, size) || isFlat(size);
+export function placesOf(names, size, hasLogs, inRows = false) {
+  const racked = isCrowded(names, size, inRows) || isFlat(size);
   const tall = racked ? rowsOf(names, size, hasLogs) : 0;
   const left = tall && isFlat(size) ? Math.max(340, size.width / 2) : 0; // of the rack
   const rows = left ? 0 : tall;

@@ -13,7 +13,7 @@ import { fitted, textWidth } from './measure.js';
 import { termClass } from './palette.js';
 
 export const cellHeight = 20;
-const [narrowest, widest] = [26, 66];
+const [narrowest, widest] = [26, 86];
 
 /** The places that strips at most `room` wide show, { index, x, width }: the last ones of the
  * longest log, or, if most logs have not come so far, the last ones that the middle of them has. */
@@ -53,19 +53,19 @@ export const isDone = (server, index) => index <= server.commit || server.log.at
 
 /** What stands in the place of entries that a server has given up. */
 export const goneTitle = ({ name, snapshot, log }) =>
-  `${name} has given up its log up to ${place(log.start)}: ` +
-  `its snapshot is up to ${place(snapshot)}`;
+  `${name} has compacted its log up to ${place(log.start)}: ` +
+  `its snapshot ends at ${place(snapshot)}`;
 
 /** What a cell means, in words. */
 export function cellTitle(server, index) {
   const entry = server.log.at(index);
   const state =
     index <= server.applied
-      ? 'executed'
+      ? 'applied'
       : index <= server.commit
         ? 'committed'
         : 'not yet committed';
-  const saved = onDisk(server, index) ? '' : ', not on its disk yet';
+  const saved = onDisk(server, index) ? '' : ', not yet on disk';
   return `${server.name} ${place(index)}: ${entryText(entry)}, ${state}${saved}`;
 }
 // A server that never saves anything has no disk that could lack something.

@@ -18,7 +18,7 @@ export class Timeline {
       type: 'range',
       min: 0,
       step: 'any',
-      'aria-label': 'Where in the run',
+      'aria-label': 'Position in the run',
       input: () => seek(Number(this.input.value)),
     });
     this.root = h('div', { class: 'scrub' }, this.ground, this.marks, this.input);
@@ -85,7 +85,7 @@ export class Timeline {
           style: `left:${this.#part(told) * 100}%`,
           tabindex: -1,
           'aria-hidden': 'true',
-          title: shortened(event.text ?? `${event.invariant} is broken`, 90),
+          title: shortened(event.text ?? `${event.invariant} is violated`, 90),
           click: () => this.seek(told),
         }),
       ),
