@@ -4,8 +4,9 @@
  */
 
 import { h } from '../drawing/html.js';
-import { piecesOf } from '../playground/acting.js';
-import table from '../playground/acting.json';
+import { isPlain, piecesOf } from '../playground/acting.js';
+import libraryTable from '../playground/acting.json';
+import plainTable from '../playground/plain_acting.json';
 
 const marked = [...document.querySelectorAll('[data-acts]')];
 
@@ -14,14 +15,16 @@ export class Acting {
   constructor(model, parts) {
     this.model = model;
     this.lines = [];
-    this.own = marked.filter(({ dataset: { part } }) => !part || parts.includes(part));
-    this.root = h('a', { class: 'figure-acting', title: 'The C++ that has just acted' });
+    this.table = isPlain(model) ? plainTable : libraryTable;
+    const isOwn = ({ dataset: { part } }) => !part || parts.includes(part);
+    this.own = isPlain(model) ? marked : marked.filter(isOwn);
+    this.root = h('a', { class: 'figure-acting', title: 'The code that ran in this step' });
   }
 
   /** `events` are those of the step, and `told` the one of them that the figure tells. */
   show({ events, told }) {
     const linesOf = (event) =>
-      piecesOf(table, event, event.seq, this.model).flatMap(([name, words]) =>
+      piecesOf(this.table, event, event.seq, this.model).flatMap(([name, words]) =>
         this.own.filter((line) => line.dataset.acts === name && line.textContent.includes(words)),
       );
     this.lines = (told ? [told, ...events] : []).flatMap(linesOf);
@@ -31,7 +34,7 @@ export class Acting {
     this.root.hidden = !listing;
     if (!listing) return;
     this.root.href = `#${listing.id}`;
-    this.root.textContent = listing.querySelector('.item-number')?.textContent ?? 'The C++';
+    this.root.textContent = listing.querySelector('.item-number')?.textContent ?? 'Show code';
   }
 
   /** The listings follow this figure, and no longer another. */

@@ -11,7 +11,8 @@
  * `told` its sentences, a line each, `text` the scenario and `parts` those of its node.
  * What the element says of itself:
  *
- *     data-view         "diagram": the whole diagram, all of it told, and no ring
+ *     data-view         "diagram": the whole diagram, all of it told, and no ring;
+ *                       "logs": the logs as aligned rows below the ring
  *     data-at           the moment at which the reader finds it, instead of the first
  *     data-playground   the folder of the playground, if there is one
  *     data-live         the reader finds it as a playground
@@ -80,7 +81,8 @@ class Figure {
     const strip = h('div', { class: 'figure-strip' });
     const parts = [this.captions.root, ...(this.isDiagram ? [] : [ring]), strip];
     this.root.replaceChildren(...parts, this.controls.root);
-    if (!this.isDiagram) this.ring = new Ring(svgIn(ring), { pick: null });
+    const inRows = dataset.view === 'logs';
+    if (!this.isDiagram) this.ring = new Ring(svgIn(ring), { pick: null, inRows });
     this.strip = new SpaceTime(strip, {
       pick: (what) => this.#pointedAt(what),
       seek: (n) => this.#goTo(n),

@@ -68,8 +68,8 @@ add_custom_command(
     $<$<BOOL:${RAFT_PUBLISH}>:--publish>
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
   DEPENDS ${MODULE} ${BUNDLE}/page.js ${BUNDLE}/page.css assemble.py page.html embeds.html
-    presets.json acting.json ${MODULE_SOURCES} ${SCENARIOS} raft-program
-    ${PROJECT_SOURCE_DIR}/docs/_ext/regions.py
+    presets.json acting.json plain_acting.json ${MODULE_SOURCES} ${SCENARIOS} raft-program
+    ${PROJECT_SOURCE_DIR}/docs/_ext/regions.py ${PROJECT_SOURCE_DIR}/docs/_ext/plain_acting.py
   COMMENT "Assembling the playground"
   COMMAND_EXPAND_LISTS VERBATIM)
 add_custom_target(playground ALL DEPENDS ${PLAYGROUND}/playground.html)

@@ -140,8 +140,10 @@ def main():
     root, output = Path(args.root), Path(args.output)
     table = json.loads((HERE / "acting.json").read_text(encoding="utf-8"))
     presets = presets_of(root)
-    props = {"acting": table, "pieces": pieces_of_source(root, table), "presets": presets,
-             "bugs": bugs_of(root)}
+    pieces = pieces_of_source(root, table)
+    import plain_acting  # beside regions.py
+    props = {"acting": table, "plainActing": plain_acting.table(), "presets": presets,
+             "pieces": pieces | plain_acting.pieces(), "bugs": bugs_of(root)}
     module = packed(Path(args.module), args.publish)
     script = (Path(args.bundle) / "page.js").read_text(encoding="utf-8")
     letters = (Path(args.bundle) / "letters.js").read_text(encoding="utf-8")

@@ -10,6 +10,7 @@ JavaScript it is the space-time diagram. A program that is missing, a file that 
 run that fails is an error.
 
     :view: diagram    the whole diagram and no ring, where the diagram teaches more
+    :view: logs       the logs as aligned rows below the ring, where they are the subject
     :at: 62ms         the moment at which the reader finds it, instead of the first (moments.py)
 """
 
@@ -28,8 +29,8 @@ from slices import sliced
 
 
 def view_of(argument):
-    if argument != "diagram":
-        raise ValueError("diagram is wanted, or no view at all")
+    if argument not in ("diagram", "logs"):
+        raise ValueError("the view must be diagram or logs")
     return argument
 
 

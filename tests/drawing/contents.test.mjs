@@ -8,17 +8,17 @@ const sent = (fields) => contentsOf({ ...envelope, ...fields, words: 'in words',
 
 test('a question for a vote says where the log of its sender ends', () => {
   assert.deepEqual(sent({ type: 'RequestVote', last_log: { index: 4, term: 1 } }), [
-    ['its log ends', 'at #4, term 1'],
+    ['last log entry', '#4, term 1'],
   ]);
-  assert.deepEqual(sent({ type: 'RequestVoteReply', granted: false }), [['vote', 'no']]);
+  assert.deepEqual(sent({ type: 'RequestVoteReply', granted: false }), [['vote granted', 'no']]);
 });
 
 test('entries come first, then the place that they stand behind', () => {
   const entries = [{ index: 5, term: 2, kind: 'command', command: 'x=1' }];
   const append = { type: 'AppendEntries', prev: { index: 4, term: 1 }, entries, commit: 3 };
   const behind = [
-    ['after', '#4, term 1'],
-    ['committed up to', '#3'],
+    ['previous entry', '#4, term 1'],
+    ['leader commit', '#3'],
   ];
   assert.deepEqual(sent(append), [['entries', '2:x=1'], ...behind]);
   assert.deepEqual(sent({ ...append, entries: [] }), [
@@ -30,13 +30,13 @@ test('entries come first, then the place that they stand behind', () => {
 test('an answer shows what belongs to it', () => {
   const reply = { match: 4, prev_index: 7, conflict: { index: 2, term: 1 } };
   assert.deepEqual(sent({ ...reply, success: true }), [
-    ['answer', 'yes'],
-    ['logs agree up to', '#4'],
+    ['success', 'yes'],
+    ['match index', '#4'],
   ]);
   assert.deepEqual(sent({ ...reply, success: false }), [
-    ['answer', 'no'],
-    ['nothing matches at', '#7'],
-    ['try after', '#2'],
+    ['success', 'no'],
+    ['mismatch at', '#7'],
+    ['retry after', '#2'],
   ]);
 });
 
