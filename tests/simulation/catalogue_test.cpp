@@ -13,7 +13,8 @@ using ::testing::IsEmpty;
 TEST(Catalogue, EveryChapterHasItsNode) {
   EXPECT_THAT(node_names(), ElementsAre("naive-copy", "naive-primary", "election", "replication",
                                         "safety", "membership", "raft", "storage", "compaction",
-                                        "clients", "availability"));
+                                        "clients", "availability", "plain-election",
+                                        "plain-replication", "plain-safety", "plain-membership"));
 }
 
 TEST(Catalogue, ARuleThatIsLeftOutIsNotInTheNode) {
