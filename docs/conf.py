@@ -16,7 +16,7 @@ import furo  # noqa: E402
 import headers  # noqa: E402
 from furo_repair import repaired  # noqa: E402
 
-project = "A book that runs"
+project = "Raft: a book that runs"
 author = "The authors of the book"
 copyright = author
 language = "en"
@@ -54,7 +54,7 @@ scenario_cache = str(BOOK / "runs")
 playground = str(BUILD / "playground") if (BUILD / "playground/playground.html").exists() else ""
 
 html_theme = "furo"
-html_title = "A book that runs"
+html_title = project
 # Where the book will stand, if anybody knows: the picture of a link needs its whole address.
 html_baseurl = os.environ.get("RAFT_BOOK_ADDRESS", "")
 html_context = {"address": html_baseurl.rstrip("/")}
@@ -96,7 +96,8 @@ copybutton_prompt_text = r"\$ "
 copybutton_prompt_is_regexp = True
 copybutton_selector = ":not(.is-folded) > .highlight > pre, .is-folded > .highlight"
 
-epub_title = "A book that runs: Raft"
+epub_title = project
+epub_basename = "Abookthatruns"
 epub_show_urls = "no"
 epub_tocdepth = 2
 epub_tocscope = "includehidden"

@@ -9,10 +9,10 @@ A line that is only `...` stands for any number of lines, and `...` at the end o
 rest of that line: that is where times and rates are. `raft` is the program that was just built, and
 the command runs at the top of the project. An exit code other than 0 is said with `:exit: 1`.
 
-A chapter may also begin with a program of one page, which stands in its folder:
+A command may also compile and run a program from code/ or chapters/:
 
-    ```{command} g++ -std=c++23 chapters/02-election/one_page.cpp -o build/page && build/page
-    One vote a term:
+    ```{command} g++ -std=c++20 code/plain/election/main.cpp -o build/plain && build/plain
+    ...
     ```
 
     /usr/bin/python3 docs/_ext/command.py --raft build/bin/raft chapters docs
@@ -66,7 +66,8 @@ def compiled_and_run(command):
     """In a folder of its own, so that what the compiler writes is gone afterwards."""
     with tempfile.TemporaryDirectory() as folder:
         (Path(folder) / "build").mkdir()
-        (Path(folder) / "chapters").symlink_to(ROOT / "chapters")
+        for sources in ("chapters", "code"):
+            (Path(folder) / sources).symlink_to(ROOT / sources)
         return run(command, shell=True, cwd=folder)
 
 

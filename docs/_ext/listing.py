@@ -47,7 +47,8 @@ SAID_BY_ALL = {"on", "allows", "fields"}
 
 class code_listing(nodes.literal_block):
     """The code of a listing, with `path`, `inside`, the type in which it stands, `kinds`, one for
-    each line (folds.py), and `noted`, the lines that have notes."""
+    each line (folds.py), `noted`, the lines that have notes, and optionally `added`, those that
+    are highlighted as new."""
 
 
 class Listing(SphinxDirective):
@@ -154,9 +155,9 @@ def entries(env):
 
 def entry_of(name, path, inside, known):
     """What a name in this file means. A plain word, which any variable may be called, is looked
-    for in the file's own folder only; a program of one page uses nothing of the book."""
+    for in the file's own folder only; the standalone programs use nothing of the library."""
     file = Path(path)
-    if file.stem == "one_page":
+    if file.stem == "one_page" or path.startswith("/code/plain/"):
         return None
     found = known.get(f"raft::{inside}::{name}") or known.get(name)
     is_plain = name.isalpha() and name.islower()
@@ -197,6 +198,8 @@ def in_parts(code, node, folded):
     lines = lines.removesuffix("\n").split("\n")
     for number, line in enumerate(node["noted"]):
         lines[line] = f'<span class="noted" data-note="{number}">{lines[line]}</span>'
+    for line in node.get("added", []):
+        lines[line] = f'<ins class="added">{lines[line]}</ins>'
     acts = acting.names_of_lines(node["path"].lstrip("/"), node.rawsource)
     if not folded:
         return before + acting.marked(lines, acts) + after

@@ -3,35 +3,20 @@
     ```{plain} safety handle_request_vote is_up_to_date
     ```
 
-Lines that the previous version lacks are highlighted, unless every line is new.
+Lines that the previous version lacks are highlighted, unless every line is new. A listing of
+declarations has a number, which {listing}`plain/safety is_up_to_date` cites.
 """
 
 from docutils import nodes
 from sphinx.application import Sphinx
 from sphinx.util.docutils import SphinxDirective
-from sphinx.writers.html5 import HTML5Translator
 
 import acting
+import folds
+import plain_acting
 import plain_source
-from listing import HIGHLIGHTED
-
-
-class plain_code(nodes.literal_block):
-    """Code from the file `path`. `new` has the positions of the lines to highlight."""
-
-
-def visit_plain_code(writer: HTML5Translator, node: plain_code) -> None:
-    """Also marks the lines that a figure can light up."""
-    code = writer.highlighter.highlight_block(node.rawsource, "cpp", location=node)
-    parts = HIGHLIGHTED.fullmatch(code)
-    assert parts, code
-    lines = parts[2].removesuffix("\n").split("\n")
-    acts = acting.names_of_lines(node["path"], node.rawsource)
-    marked = [acting.marked([line], [name]) for line, name in zip(lines, acts)]
-    for position in node["new"]:
-        marked[position] = f'<span class="hll">{marked[position]}</span>'
-    writer.body += ['<div class="highlight-cpp notranslate">', parts[1], *marked, parts[3], "</div>"]
-    raise nodes.SkipNode
+from listing import code_listing
+from numbered import number
 
 
 class PlainListing(SphinxDirective):
@@ -46,18 +31,25 @@ class PlainListing(SphinxDirective):
             raise self.error(str(problem))
         for version in plain_source.VERSIONS:
             self.env.note_dependency(str(plain_source.PLAIN / version / shown.path.name))
+        for table in (acting.TABLE, plain_acting.TABLE):
+            self.env.note_dependency(str(table))
+
+        path = shown.path.relative_to(plain_source.PLAIN.parents[1]).as_posix()
+        box = nodes.container(classes=["listing"])
+        cited_as = [f"plain/{source} {name}" for name in names]
+        label = [*number(self.env, "listing", cited_as, box), nodes.Text(" ")] if names else []
+        box += nodes.paragraph("", "", *label, nodes.literal(path, path),
+                               nodes.Text(plain_source.legend(shown)), classes=["listing-place"])
 
         code = "\n".join(shown.lines)
-        path = shown.path.relative_to(plain_source.PLAIN.parents[1]).as_posix()
-        all_new = len(shown.new) == sum(1 for line in shown.lines if line)
-        block = plain_code(code, code, language="cpp", path=path, new=[] if all_new else shown.new)
+        block = code_listing(code, code, language="cpp", path=f"/{path}", inside="", noted=[],
+                             kinds=[folds.FULL] * len(shown.lines),
+                             added=plain_source.highlighted(shown))
         self.set_source_info(block)
-        place = nodes.paragraph("", "", nodes.literal(path, path), classes=["listing-place"])
-        anchor = f"plain-listing-{self.env.new_serialno('plain listing') + 1}"
-        return [nodes.container("", place, block, classes=["listing"], ids=[anchor])]
+        box += block
+        return [box]
 
 
 def setup(app: Sphinx) -> dict[str, bool]:
-    app.add_node(plain_code, html=(visit_plain_code, None))
     app.add_directive("plain", PlainListing)
     return {"parallel_read_safe": True, "parallel_write_safe": True}

@@ -94,12 +94,34 @@ def listing(source: str, names: list[str]) -> Listing:
     return Listing(path, text.splitlines(), [at for at, i in enumerate(chosen) if i in new])
 
 
+def highlighted(shown: Listing) -> list[int]:
+    """The new lines of a listing, or none if it has no old lines to tell them from."""
+    return shown.new if len(shown.new) < sum(1 for line in shown.lines if line) else []
+
+
+def legend(shown: Listing) -> str:
+    """The words after a listing's file name that tell the reader what is new in it."""
+    if shown.path.parent.name == VERSIONS[0] or not shown.new:
+        return ""
+    return ", new lines highlighted" if highlighted(shown) else ", all new"
+
+
+def changed(source: str) -> list[str]:
+    """The declarations that the previous version lacks, or has with different text."""
+    def texts(file: Path) -> dict[str, str]:
+        lines = file.read_text(encoding="utf-8").splitlines()
+        return {name: "".join(word for i in span for word in lines[i].split())
+                for name, span in declarations(lines).items()}
+
+    path = path_of(source)
+    position = VERSIONS.index(path.parent.name)
+    before = texts(PLAIN / VERSIONS[position - 1] / path.name) if position > 0 else {}
+    return [name for name, text in texts(path).items() if before.get(name) != text]
+
+
 def main(source: str, names: list[str]) -> None:
     if names == ["--new"]:
-        path = path_of(source)
-        new = new_lines(path)
-        known = declarations(path.read_text(encoding="utf-8").splitlines())
-        print(*(name for name, lines in known.items() if new.intersection(lines)))
+        print(*changed(source))
         return
     shown = listing(source, names)
     for position, line in enumerate(shown.lines):

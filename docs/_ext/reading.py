@@ -59,7 +59,7 @@ def line(doctree):
 
 
 def on_doctree_read(app, doctree):
-    if not app.env.docname.startswith("chapters/"):
+    if not app.env.docname.startswith("chapters/") or not app.env.docname.endswith("/chapter"):
         return
     title = next(doctree.findall(nodes.title), None)
     if title is not None:

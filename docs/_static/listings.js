@@ -4,10 +4,21 @@
 
 const WIDE_LISTING = 46; // rem, for code and notes side by side
 const BETWEEN_NOTES = 10; // pixels between two notes
+const NOTES = 14.5; // rem, as in book.css
+const PADDING = 2.2; // rem, around the code
+const COLUMN = 0.42; // rem, of one character in the smallest font of type.css
+
+/** The width in rem that the listing's longest line needs, even if that line is folded. */
+function widthOfCode(listing) {
+  const parts = [...listing.querySelectorAll(".highlight pre")];
+  const lines = parts.flatMap((part) => part.textContent.split("\n"));
+  return PADDING + COLUMN * Math.max(...lines.map((line) => line.length));
+}
 
 function placeNotes(listing) {
   const rem = parseFloat(getComputedStyle(document.documentElement).fontSize);
-  const beside = listing.clientWidth >= WIDE_LISTING * rem && matchMedia("screen").matches;
+  const needed = Math.max(WIDE_LISTING, widthOfCode(listing) + NOTES);
+  const beside = listing.clientWidth >= needed * rem && matchMedia("screen").matches;
   listing.classList.toggle("has-margin", beside);
   const code = listing.querySelector('[class*="highlight-"]');
   code.style.minHeight = "";

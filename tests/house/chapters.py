@@ -36,12 +36,12 @@ def of_chapter(root, chapter, name):
     for folder in (f"code/{module}", f"tests/{module}", f"diagrams/{chapter}"):
         if not (root / folder).is_dir() or not any((root / folder).iterdir()):
             yield f"chapters/{chapter} has no {folder}"
-    page = root / "chapters" / chapter / "chapter.md"
-    listed = f"/chapters/{chapter}/chapter"
-    for contents in ("docs/index.md", "docs/epub.md"):
-        book = root / contents
-        if book.is_file() and listed not in book.read_text(encoding="utf-8"):
-            yield f"{page.relative_to(root)} is not in the contents of {contents}"
+    for page in sorted((root / "chapters" / chapter).glob("*.md")):
+        listed = f"/chapters/{chapter}/{page.stem}"
+        for contents in ("docs/index.md", "docs/epub.md"):
+            book = root / contents
+            if book.is_file() and listed not in book.read_text(encoding="utf-8"):
+                yield f"{page.relative_to(root)} is not in the contents of {contents}"
 
 
 def main(root):

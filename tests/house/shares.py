@@ -12,14 +12,16 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "docs/_ext"))
 import folds
+import plain_source
 from reading import SECONDS_A_FIGURE, SECONDS_A_LINE, WORDS_A_MINUTE
 from regions import piece
 
 LISTING = re.compile(r"^```\{listing\} /(\S+) (.*)\n(?::shown: (.*))?((?s:.*?))^```", re.MULTILINE)
+PLAIN = re.compile(r"^```\{plain\} (\S+) (.*)", re.MULTILINE)
 NOTED = re.compile(r"^`(.*)`\n: ", re.MULTILINE)
 FIGURE = re.compile(r"^```\{(?:scenario|picture)\}", re.MULTILINE)
-NOT_PROSE = re.compile(r"^```(?:\{command\}|text)(?s:.*?)^```|^```\{\w+\} /.*|^```\S*|^:\w+:.*",
-                       re.MULTILINE)
+NOT_PROSE = re.compile(r"^```(?:\{command\}|\{plain\}|text)(?s:.*?)^```|"
+                       r"^```\{\w+\} /.*|^```\S*|^:\w+:.*", re.MULTILINE)
 
 
 def unfolded_lines(root, path, names, shown, caption):
@@ -35,6 +37,8 @@ def main(root):
         text = page.read_text(encoding="utf-8")
         words = len(re.findall(r"\w\S*", NOT_PROSE.sub("", text)))
         lines = sum(unfolded_lines(root, *listing) for listing in LISTING.findall(text))
+        lines += sum(len(plain_source.listing(source, names.split()).lines)
+                     for source, names in PLAIN.findall(text))
         figures = len(FIGURE.findall(text))
         seconds = (60 * words / WORDS_A_MINUTE, lines * SECONDS_A_LINE, figures * SECONDS_A_FIGURE)
         shares = " : ".join(f"{100 * part / sum(seconds):.0f}" for part in seconds)
