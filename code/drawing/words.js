@@ -62,10 +62,10 @@ export function wrapped(text, most) {
   return lines;
 }
 
-/** What a server is, in words: "leader of term 3", "stopped". */
+/** What a server is, in words: "leader of term 3", "crashed". */
 export function roleText(server) {
-  if (!server.up) return 'stopped';
-  if (server.term === 0) return server.role === 'leader' ? 'takes writes' : 'follower';
+  if (!server.up) return 'crashed';
+  if (server.term === 0) return server.role === 'leader' ? 'accepts writes' : 'follower';
   return `${server.role}, term ${server.term}`;
 }
 

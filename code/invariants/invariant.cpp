@@ -13,55 +13,53 @@ constexpr std::array<const char*, 11> all_names = {
     "State Machine Safety", "Term Monotonicity",  "Vote Stability", "Commit Monotonicity",
     "Apply Order",          "Stable Storage",     "Snapshot Safety"};
 
-// What the paper says, and where.
+// Each invariant's statement, and its source in the paper.
 constexpr std::array<const char*, 11> clauses = {
     "At most one leader can be elected in a given term (paper 5.2, Figure 3).",
-    "A leader only adds to its log; it neither overwrites nor deletes entries "
+    "A leader only appends to its log. It never overwrites or deletes its entries (paper 5.3, "
+    "Figure 3).",
+    "If two logs have an entry with the same index and term, they are identical up to that entry "
     "(paper 5.3, Figure 3).",
-    "If two logs have an entry with the same index and term, they are the same in all entries up "
-    "to that one (paper 5.3, Figure 3).",
-    "An entry that is committed in one term is in the log of every leader of every later term "
+    "An entry that is committed in one term is in the log of the leader of every higher term "
     "(paper 5.4, Figure 3).",
-    "Once a server has applied an entry at some index, no server ever applies a different one "
-    "there (paper 5.4.3, Figure 3).",
-    "A server's current term only grows (paper 5.1; Figure 2, currentTerm).",
+    "Once a server has applied an entry at some index, no server ever applies a different entry at "
+    "that index (paper 5.4.3, Figure 3).",
+    "A server's current term never decreases (paper 5.1; Figure 2, currentTerm).",
     "A server votes for at most one candidate in a given term (paper 5.2; Figure 2, votedFor).",
-    "A server's commit index only grows, and what it covers stays in the log "
-    "(paper 5.3; Figure 2, commitIndex).",
-    "Entries are applied in the order of the log, and only those that are committed "
-    "(paper 5.3; Figure 2, lastApplied).",
-    "A server that starts again remembers its term, its vote and its log as they were when it last "
-    "said anything, or later (paper 5.1; Figure 2, persistent state).",
-    "A snapshot ends with a committed entry; it has the state that the entries up to there make, "
-    "and "
-    "the members of that place (paper 7; Figure 13)."};
+    "A server's commit index never decreases, and committed entries are never truncated (paper "
+    "5.3; Figure 2, commitIndex).",
+    "A server applies only committed entries, in log order (paper 5.3; Figure 2, lastApplied).",
+    "After a restart, a server's term, vote and log are at least as recent as when it last sent a "
+    "message (paper 5.1; Figure 2, persistent state).",
+    "A snapshot ends at a committed entry. It contains the state and the configuration that result "
+    "from applying the log up to that entry (paper 7; Figure 13)."};
 
-// What to look for in the node that one is writing.
+// What to check in an implementation that violates the invariant.
 constexpr std::array<const char*, 11> likely_mistakes = {
-    "Is the vote on disk before the reply leaves? Does a candidate count each voter once, and only "
-    "those that vote in its configuration?",
-    "Does a leader handle AppendEntries as a follower does? One that learns of a later term must "
-    "first become a follower.",
-    "Does a follower refuse entries when its log lacks the index and term before them? Does it "
-    "delete the conflicting entry and all that follow it?",
+    "Does a server vote only once per term, and persist the vote before it replies? Does a "
+    "candidate count each voter once, and only votes for its current term from servers in its "
+    "configuration?",
+    "Does a leader handle AppendEntries as if it were a follower? A leader that sees a higher term "
+    "must step down first.",
+    "Does a follower reject AppendEntries unless its log matches prevLogIndex and prevLogTerm? "
+    "Does it delete a conflicting entry and every entry after it?",
     "Does a voter compare the candidate's log with its own before it votes (5.4.1)? Does a leader "
-    "count replicas of its own term's entries only (5.4.2)? Is an entry on disk before it is "
-    "acknowledged? While the members change, can two majorities decide that share no server?",
-    "Does a follower commit no further than the message reaches, the smaller of leaderCommit and "
-    "the last entry that the message speaks of?",
-    "Is a message of an earlier term refused, or is its term taken over?",
-    "Is votedFor cleared only when the term grows, and on disk before the reply leaves?",
-    "Does a late message set the commit index back? Does a follower delete entries although "
-    "nothing conflicts?",
-    "Is leaderCommit taken over although the log does not reach that far? Does anything but the "
-    "commit index decide what is applied?",
-    "Is the file synced before anything is promised that stands in it, and the directory in which "
-    "its name stands? Is a failed sync believed when it is tried again? Is damage taken for the "
-    "end "
-    "of the log?",
-    "Is a snapshot made of what is executed, with the members as of its last entry? Does a "
-    "follower "
-    "that takes one put it in the place of its state, and never together pieces of two?"};
+    "commit by counting replicas only for entries of its current term (5.4.2)? Is an entry "
+    "persisted before it is acknowledged? During a membership change, can there be two disjoint "
+    "majorities?",
+    "Does a follower limit its commit index to the smaller of leaderCommit and the index of the "
+    "last entry that the request covers?",
+    "Does a server reject a message with a lower term, or does it adopt that term?",
+    "Is votedFor checked before a vote is granted, cleared only when the term increases, and "
+    "persisted before the reply is sent?",
+    "Can a delayed message lower the commit index? Does a follower truncate its log when there is "
+    "no conflict?",
+    "Does a follower adopt a leaderCommit that is past the end of its log? Are entries applied "
+    "beyond the commit index?",
+    "Are the file and its directory synced before a message that depends on them is sent? Is a "
+    "failed fsync retried and then trusted? Is corruption mistaken for the end of the log?",
+    "Does a snapshot contain only applied state, with the configuration as of its last entry? Does "
+    "a follower replace its whole state when it installs one? Can it mix chunks of two snapshots?"};
 
 constexpr PromiseTexts<Invariant, 11> texts{all_names, clauses, likely_mistakes};
 

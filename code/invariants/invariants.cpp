@@ -15,9 +15,9 @@ namespace {
 std::string as_quoted(std::string_view bytes) { return '"' + shortened(readable(bytes), 40) + '"'; }
 
 std::string described(const Configuration& members) {
-  std::string text = "the members " + to_string(members.voters);
-  if (members.joint()) text += " jointly with " + to_string(members.outgoing);
-  if (!members.learners.empty()) text += " with the learners " + to_string(members.learners);
+  std::string text = "the configuration " + to_string(members.voters);
+  if (members.joint()) text += " joint with " + to_string(members.outgoing);
+  if (!members.learners.empty()) text += " with learners " + to_string(members.learners);
   return text;
 }
 
@@ -30,7 +30,7 @@ std::string described(const Entry& entry) {
 
 // Chapter 1's servers know no terms: nothing is said of term 0.
 std::string in_term(Term term) { return term == Term{} ? "" : " in term " + to_string(term); }
-std::string of_term(Term term) { return term == Term{} ? "" : " of term " + to_string(term); }
+std::string of_term(Term term) { return term == Term{} ? "" : ", term " + to_string(term); }
 
 }  // namespace
 
@@ -143,7 +143,7 @@ Invariants::Verdict Invariants::look_at_vote(Server& server, const StateSummary&
   auto verdict = broken(
       Invariant::vote_stability, server.id,
       {name + " voted for " + to_string(*server.term_and_vote.voted_for) + in_term(term) + ".",
-       name + " has no vote any more, and the term is still " + to_string(term) + "."});
+       name + " has cleared its vote, but its term is still " + to_string(term) + "."});
   server.term_and_vote.voted_for.reset();
   return verdict;
 }
@@ -165,8 +165,8 @@ Invariants::Verdict Invariants::look_at_applied(Server& server, const StateSumma
     verdict =
         broken(Invariant::apply_order, server.id,
                {name + " had applied its log up to index " + to_string(server.last_applied) + ".",
-                name + " says that it has applied only up to index " + to_string(now.last_applied) +
-                    " now, and it did not restart."});
+                name + "'s last applied index fell to " + to_string(now.last_applied) +
+                    " without a restart."});
   } else if (now.last_applied > now.commit_index) {
     verdict =
         broken(Invariant::apply_order, server.id,
@@ -183,10 +183,9 @@ Invariants::Verdict Invariants::take_role(Server& server, RoleName role, Term te
   const Term before = server.term_and_vote.current_term;
   if (term < before) {
     const std::string name = to_string(server.id);
-    auto verdict =
-        broken(Invariant::term_monotonicity, server.id,
-               {name + " was in term " + to_string(before) + ".",
-                name + " is in term " + to_string(term) + " now, and it did not restart."});
+    auto verdict = broken(Invariant::term_monotonicity, server.id,
+                          {name + " was in term " + to_string(before) + ".",
+                           name + "'s term fell to " + to_string(term) + " without a restart."});
     if (verdict) return verdict;
   }
   const bool wins = role == RoleName::leader && (server.role != role || term > before);
@@ -263,14 +262,14 @@ Invariants::Verdict Invariants::append(Server& server, const Entry& entry) {
   if (number != 0 && known_[number].entry != entry) {
     verdict =
         broken(Invariant::log_matching, server.id,
-               {to_string(known_[number].holder) + "'s log got " + describe(number, index) + ".",
-                to_string(server.id) + "'s log got " + described(entry) + ", also as entry " +
-                    to_string(index) + " of term " + to_string(entry.term) + "."});
+               {to_string(known_[number].holder) + " appended " + describe(number, index) + ".",
+                to_string(server.id) + " appended " + described(entry) +
+                    " with the same index and term."});
   } else if (number != 0 && known_[number].previous != server.last_entry()) {
     verdict = broken(Invariant::log_matching, server.id,
-                     {to_string(known_[number].holder) + "'s log got " + describe(number, index) +
+                     {to_string(known_[number].holder) + " appended " + describe(number, index) +
                           " after " + describe_before(known_[number].previous, index) + ".",
-                      to_string(server.id) + "'s log got the same entry after " +
+                      to_string(server.id) + " appended the same entry after " +
                           describe_before(server.last_entry(), index) + "."});
   }
   if (verdict) return verdict;
@@ -296,7 +295,7 @@ Invariants::Verdict Invariants::truncate(Server& server, LogIndex first) {
   if (first > server.last_index() || first.value == 0) return {};
   const std::string name = to_string(server.id);
   const auto removes = [&] {
-    return name + " removed its log from index " + to_string(first) + " on, where it had " +
+    return name + " truncated its log from index " + to_string(first) + ", deleting " +
            describe(server.log[first.value - 1], first) + ".";
   };
   if (server.role == RoleName::leader) {
@@ -326,7 +325,7 @@ Invariants::Verdict Invariants::commit(Server& server, LogIndex index) {
     const std::string of = to_string(server.id) + "'s commit index ";
     auto verdict = broken(Invariant::commit_monotonicity, server.id,
                           {of + "was " + to_string(server.commit_index) + ".",
-                           of + "is " + to_string(index) + " now, and it did not restart."});
+                           of + "fell to " + to_string(index) + " without a restart."});
     server.commit_index = index;
     return verdict;
   }
@@ -351,7 +350,7 @@ Invariants::Verdict Invariants::commit(Server& server, LogIndex index) {
                             {to_string(known.server) + " committed " + describe(known.entry, i) +
                                  in_term(known.term) + ".",
                              to_string(server.id) + " committed " + describe(mine.entry, i) +
-                                 in_term(term) + ", and applies that."});
+                                 in_term(term) + ", and will apply it."});
       if (verdict) return verdict;
     } else if (mine.term < known.term) {
       known = mine;
@@ -416,7 +415,7 @@ Invariants::EntryNumber Invariants::entry_of(const Reign& reign, LogIndex index)
 
 std::string Invariants::describe(EntryNumber number, LogIndex index) const {
   const Entry& entry = known_[number].entry;
-  return described(entry) + " (entry " + to_string(index) + of_term(entry.term) + ")";
+  return described(entry) + " (index " + to_string(index) + of_term(entry.term) + ")";
 }
 
 std::string Invariants::describe_before(EntryNumber number, LogIndex index) const {

@@ -68,8 +68,8 @@ class Judge {
     More& more = more_of(id);
     const LogIndex begin = std::max(look.log.start(), more.snapshot.last.index);
     if (begin > LogIndex{} && !invariants_.committed(begin)) {
-      return std::unexpected("nobody has recorded how the log of " + to_string(id) +
-                             " begins: record the members from their first start on");
+      return std::unexpected("the traces do not contain the start of the log of " + to_string(id) +
+                             "; record every member from its first start");
     }
     more.applied = more.snapshot.last.index;
     return invariants_.check_restart({.server = id,

@@ -30,7 +30,7 @@ std::string right_aligned(std::size_t number, std::size_t width) {
 }
 
 std::string schedule_section(const std::vector<std::string>& lines) {
-  std::string text = section("The shortest way there that was found:");
+  std::string text = section("Shortest failing scenario found:");
   const std::size_t shown = std::min(lines.size(), most_schedule_lines);
   const std::size_t width = std::to_string(shown).size();
   for (std::size_t i = 0; i < shown; ++i) {
@@ -40,6 +40,14 @@ std::string schedule_section(const std::vector<std::string>& lines) {
     text += "  ... and " + std::to_string(lines.size() - shown) + " more\n";
   }
   return text;
+}
+
+// In the plain Raft, each rule that can be disabled is one marked line.
+std::string source_of_rule(const NodeName& node, const std::string& rule) {
+  constexpr std::string_view plain = "plain-";
+  if (!node.name.starts_with(plain)) return "";
+  return fitted("  ", "See \"// rule: " + rule + "\" in code/plain/" +
+                          node.name.substr(plain.size()) + "/raft.h.");
 }
 
 std::string origin(const ReportContext& context) {
@@ -53,17 +61,18 @@ std::string origin(const ReportContext& context) {
 
 std::string violation_report(const Violation& violation, const ReportContext& context) {
   const auto& server = violation.server;
-  std::string text = violation.invariant + " is broken" +
-                     (server ? ", by a step of " + to_string(*server) : "") + "\n\n";
+  std::string text = violation.invariant + " is violated" +
+                     (server ? " by a step of " + to_string(*server) : "") + "\n\n";
   for (const std::string& fact : violation.facts) text += fitted("  ", fact);
   for (const std::string& rule : context.node.without) {
-    text += section("The rule that this node lacks, " + rule + ":") + fitted("  ", rule_text(rule));
+    text += section("Disabled rule (" + rule + "):") + fitted("  ", rule_text(rule));
+    text += source_of_rule(context.node, rule);
   }
   if (!violation.clause.empty()) {
-    text += section("What the paper says:") + fitted("  ", violation.clause);
+    text += section("The property:") + fitted("  ", violation.clause);
   }
   if (!violation.likely_mistake.empty()) {
-    text += section("What to look for:") + fitted("  ", violation.likely_mistake);
+    text += section("What to check:") + fitted("  ", violation.likely_mistake);
   }
   if (context.schedule.empty()) {
     text += "\n" + fitted("", origin(context));
@@ -72,7 +81,7 @@ std::string violation_report(const Violation& violation, const ReportContext& co
     if (!context.trace.empty()) text += "\n";
   }
   if (!context.trace.empty()) text += "Trace: " + context.trace + "\n";
-  if (!context.replay.empty()) text += section("To see it again:") + "  " + context.replay + "\n";
+  if (!context.replay.empty()) text += section("To reproduce:") + "  " + context.replay + "\n";
   return text;
 }
 

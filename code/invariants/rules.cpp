@@ -9,35 +9,37 @@ namespace {
 constexpr auto sentences = std::to_array<std::pair<std::string_view, std::string_view>>({
     {"ElectionRestriction",
      "A voter denies its vote if its own log is more up-to-date than the candidate's."},
-    {"CommitCurrentTermOnly", "A leader counts replicas of its own term's entries only."},
+    {"CommitCurrentTermOnly",
+     "A leader commits by counting replicas only for entries of its term."},
     {"Durability",
-     "A vote, a term and an entry are saved before the message leaves that depends on them."},
-    {"OneChangeAtATime", "A leader refuses a change of the members while another is under way."},
+     "A server persists its term, vote and log before it sends a message that depends on them."},
+    {"OneChangeAtATime", "A leader rejects a membership change while another is in progress."},
     {"JointConsensus",
-     "While the members change from an old set to a new one, every decision needs a majority of "
-     "each."},
+     "During a membership change, every decision needs a majority of both the old and the new "
+     "configuration."},
     {"CommitBeforeChange",
-     "A leader that has committed nothing in its term refuses to change the members."},
+     "A leader rejects a membership change until it has committed an entry in its term."},
     {"CommitBeforeRead",
-     "A leader that has committed nothing in its term gives no read its index."},
+     "A leader assigns no read index until it has committed an entry in its term."},
     {"VerifyBeforeRead",
-     "A leader answers a read when a majority has confirmed, since the read came, that it leads."},
+     "A leader serves a read only if a majority has confirmed its leadership since the read "
+     "arrived."},
     {"LeaderLease",
-     "A leader that a majority has just confirmed answers reads for a while without asking."},
-    {"Stickiness", "A server that hears its leader heeds no candidate, whatever its term."},
-    {"PreVote",
-     "A server begins a new term only if a majority has said that it would vote for it."},
+     "After a majority confirms its leadership, a leader serves reads locally until its lease "
+     "expires."},
+    {"Stickiness",
+     "A server that is in contact with its leader ignores vote requests, whatever their term."},
+    {"PreVote", "A server increments its term only after a majority has granted it a pre-vote."},
     {"ParallelWrite",
-     "A leader sends an entry while its own disk still writes it, and counts itself when that is "
-     "done."},
+     "A leader replicates an entry while writing it to its own disk, and counts its own copy only "
+     "when that write is done."},
     {"CheckQuorum",
-     "A leader leaves office when no majority, or not its own disk, has answered for an election "
+     "A leader steps down if a majority, or its own disk, has not responded for an election "
      "timeout."},
     {"FlowControl",
-     "To each follower a leader has only so many messages with entries under way at a time."},
-    {"UncommittedLimit",
-     "A leader refuses commands when too many of its entries wait to be committed."},
-    {"KnownVoters", "A server refuses a joint configuration whose old voters are strangers to it."},
+     "A leader limits the number of AppendEntries requests in flight to each follower."},
+    {"UncommittedLimit", "A leader rejects commands while it has too many uncommitted entries."},
+    {"KnownVoters", "A server rejects a joint configuration whose old voters it does not know."},
     // The marked lines of the plain Raft.
     {"one-vote-per-term", "A server grants its vote to at most one candidate in each term."},
     {"reject-stale-term", "A server rejects a message whose term is lower than its own."},
@@ -56,7 +58,8 @@ constexpr auto sentences = std::to_array<std::pair<std::string_view, std::string
     {"commit-before-change",
      "A leader rejects a membership change until it has committed an entry in its term."},
     {"joint-consensus",
-     "A change of several servers goes through a joint configuration, which needs both majorities."},
+     "A change of several servers goes through a joint configuration, which needs both "
+     "majorities."},
 });
 
 }  // namespace

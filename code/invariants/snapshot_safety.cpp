@@ -26,11 +26,12 @@ Invariants::Verdict Invariants::end_of(const Server& server, const Snapshot& sna
   const auto [term, index] = snapshot.last;
   const Entry* there = committed(index);
   if (there && there->term == term) return {};
-  return broken(Invariant::snapshot_safety, server.id,
-                {there ? "Committed is " + describe(committed_[index.value - 1].entry, index) + "."
-                       : "Nobody has committed an entry " + to_string(index) + ".",
-                 to_string(server.id) + " has a snapshot that ends with entry " + to_string(index) +
-                     " of term " + to_string(term) + "."});
+  return broken(
+      Invariant::snapshot_safety, server.id,
+      {there ? "The committed entry is " + describe(committed_[index.value - 1].entry, index) + "."
+             : "No server has committed index " + to_string(index) + ".",
+       to_string(server.id) + " has a snapshot that ends at index " + to_string(index) + ", term " +
+           to_string(term) + "."});
 }
 
 Invariants::Verdict Invariants::members_in(const Server& server, const Snapshot& snapshot) const {
@@ -46,12 +47,13 @@ Invariants::Verdict Invariants::members_in(const Server& server, const Snapshot&
   return broken(
       Invariant::snapshot_safety, server.id,
       {"Up to index " + to_string(snapshot.last.index) +
-           (brought ? " the members come by " + describe(committed_[since.value - 1].entry, since)
-                    : " no entry changes the members") +
+           (brought ? ", the latest configuration entry is " +
+                          describe(committed_[since.value - 1].entry, since)
+                    : ", the log has no configuration entry") +
            ".",
-       to_string(server.id) + "'s snapshot up to there has the members " +
-           (members ? members_of(*members) : "of no configuration") + ", by entry " +
-           to_string(snapshot.members_since) + "."});
+       to_string(server.id) + "'s snapshot up to that index has " +
+           (members ? "the configuration " + members_of(*members) : "no readable configuration") +
+           ", from index " + to_string(snapshot.members_since) + "."});
 }
 
 std::optional<Violation> Invariants::check_state(ServerId server, LogIndex applied,
@@ -67,8 +69,8 @@ std::optional<Violation> Invariants::check_state(ServerId server, LogIndex appli
   };
   return broken(
       Invariant::snapshot_safety, server,
-      {"The committed commands up to index " + to_string(applied) + " make " + contents(right),
-       to_string(server) + " has taken a snapshot, and its state up to there is " +
+      {"The committed commands up to index " + to_string(applied) + " produce " + contents(right),
+       to_string(server) + " restored a snapshot, and its state at that index is " +
            contents(state)});
 }
 

@@ -45,7 +45,7 @@ ToldLinks changes_at(std::span<const Step> steps, const std::string& fate) {
 
 ToldLinks links_at(std::span<const Step> steps) {
   const bool mended = std::holds_alternative<trace::LinkMended>(steps.front().events.front().what);
-  return mended ? changes_at<trace::LinkMended>(steps, "arrive again")
+  return mended ? changes_at<trace::LinkMended>(steps, "are delivered again")
                 : changes_at<trace::LinkCut>(steps, "are lost from now on");
 }
 

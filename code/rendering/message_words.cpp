@@ -11,31 +11,34 @@ std::string place_of(LogPosition position) {
 }
 
 std::string after(LogPosition position) {
-  return position.index.value == 0 ? "from the beginning" : "after " + place_of(position);
+  return position.index.value == 0 ? "at the start of the log" : "after " + place_of(position);
 }
 
 // An empty log, or a node of the first chapters, which say nothing of their logs here.
 std::string end_of_log(LogPosition last) {
-  if (last.index.value == 0) return "it names no last entry";
-  return "its log ends at " + place_of(last);
+  if (last.index.value == 0) return "no last log entry given";
+  return "last log entry " + place_of(last);
 }
 
 }  // namespace
 
 std::string said_by(const RequestVote& body) {
-  return end_of_log(body.last_log) + (body.transfer ? ", and the leader wants it to stand" : "");
+  return end_of_log(body.last_log) + (body.transfer ? ", for a leadership transfer" : "");
 }
 
-std::string said_by(const RequestVoteReply& body) { return body.vote_granted ? "yes" : "no"; }
+std::string said_by(const RequestVoteReply& body) {
+  return body.vote_granted ? "granted" : "denied";
+}
 std::string label_of(const RequestVoteReply& body) {
-  return body.vote_granted ? "vote yes" : "vote no";
+  return body.vote_granted ? "vote granted" : "vote denied";
 }
 
 std::string said_by(const AppendEntries& body) {
   const std::string commit = ", commit " + place(body.leader_commit);
   if (body.entries.empty()) return "heartbeat " + after(body.prev_log) + commit;
-  return entries_text(body.entries.span()) + " at " + place(body.prev_log.index.next()) + ", " +
-         after(body.prev_log) + commit;
+  const std::string previous = body.prev_log.index.value == 0 ? "" : ", " + after(body.prev_log);
+  return entries_text(body.entries.span()) + " at " + place(body.prev_log.index.next()) + previous +
+         commit;
 }
 std::string label_of(const AppendEntries& body) {
   if (body.entries.empty()) return "heartbeat";
@@ -49,13 +52,15 @@ std::string label_of(const AppendEntries& body) {
 }
 
 std::string said_by(const AppendEntriesReply& body) {
-  if (body.success) return "yes, the logs agree up to " + place(body.match_index);
-  if (body.prev_log_index.value == 0) return "no";
-  return "no, nothing matches at " + place(body.prev_log_index) + "; try " + after(body.conflict);
+  if (body.success) return "accepted, the logs match up to " + place(body.match_index);
+  if (body.prev_log_index.value == 0) return "rejected";
+  // Some nodes send no hint, which looks the same as a hint of index 0.
+  const std::string hint = body.conflict.index.value == 0 ? "" : "; retry " + after(body.conflict);
+  return "rejected, no matching entry at " + place(body.prev_log_index) + hint;
 }
 std::string label_of(const AppendEntriesReply& body) {
-  if (body.success) return "ok " + place(body.match_index);
-  return body.prev_log_index.value == 0 ? "no" : "no " + place(body.prev_log_index);
+  if (body.success) return "accepted " + place(body.match_index);
+  return body.prev_log_index.value == 0 ? "rejected" : "rejected " + place(body.prev_log_index);
 }
 
 std::string said_by(const InstallSnapshot& body) {
@@ -70,38 +75,44 @@ std::string label_of(const InstallSnapshot& body) {
 }
 
 std::string said_by(const InstallSnapshotReply& body) {
-  return "it has " + counted(body.kept, "byte") + " of the snapshot up to " + place_of(body.last);
+  return "has " + counted(body.kept, "byte") + " of the snapshot up to " + place_of(body.last);
 }
 std::string label_of(const InstallSnapshotReply& body) {
-  return body.kept == 0 ? "no bytes" : "ok " + counted(body.kept, "byte");
+  return "has " + counted(body.kept, "byte");
 }
 
 std::string said_by(const VerifyLeader& body) {
-  return "is it still the leader? Round " + std::to_string(body.round);
+  return "leadership check, round " + std::to_string(body.round);
 }
-std::string label_of(const VerifyLeader&) { return "still leader?"; }
+std::string label_of(const VerifyLeader&) { return "leader check"; }
 
 std::string said_by(const VerifyLeaderReply& body) {
-  return body.round == 0 ? "no" : "yes, in round " + std::to_string(body.round);
+  return body.round == 0 ? "rejected" : "confirmed in round " + std::to_string(body.round);
 }
-std::string label_of(const VerifyLeaderReply& body) { return body.round == 0 ? "no" : "yes"; }
+std::string label_of(const VerifyLeaderReply& body) {
+  return body.round == 0 ? "rejected" : "confirmed";
+}
 
-std::string said_by(const ReadIndex&) { return "up to where must it have executed, to answer?"; }
-std::string label_of(const ReadIndex&) { return "read index?"; }
+std::string said_by(const ReadIndex&) {
+  return "requests the index to apply before serving a read";
+}
+std::string label_of(const ReadIndex&) { return "ReadIndex"; }
 
 std::string said_by(const ReadIndexReply& body) {
-  return body.batch == 0 ? "no" : "up to " + place(body.index);
+  return body.batch == 0 ? "rejected" : "read index " + place(body.index);
 }
 std::string label_of(const ReadIndexReply& body) {
-  return body.batch == 0 ? "no" : "read " + place(body.index);
+  return body.batch == 0 ? "rejected" : "read index " + place(body.index);
 }
 
 std::string said_by(const RequestPreVote& body) { return end_of_log(body.last_log); }
-std::string said_by(const RequestPreVoteReply& body) { return body.vote_granted ? "yes" : "no"; }
+std::string said_by(const RequestPreVoteReply& body) {
+  return body.vote_granted ? "granted" : "denied";
+}
 std::string label_of(const RequestPreVoteReply& body) {
-  return body.vote_granted ? "pre-vote yes" : "pre-vote no";
+  return body.vote_granted ? "pre-vote granted" : "pre-vote denied";
 }
 
-std::string said_by(const TimeoutNow&) { return "it should stand for election at once"; }
+std::string said_by(const TimeoutNow&) { return "start an election now"; }
 
 }  // namespace raft

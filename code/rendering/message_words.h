@@ -9,7 +9,7 @@
 
 namespace raft {
 
-/// The contents, without a verb: "its log ends at #4 of term 2", "yes", "heartbeat after #4 of
+/// The contents, without a verb: "last log entry #4 of term 2", "granted", "heartbeat after #4 of
 /// ...".
 std::string said_by(const RequestVote& body);
 std::string said_by(const RequestVoteReply& body);
@@ -30,25 +30,25 @@ template <class M>
 std::string label_of(const M&) {
   return std::string(M::traits.name);
 }
-/// "vote yes"
+/// "vote granted"
 std::string label_of(const RequestVoteReply& body);
 /// "append x=1", "append 3 entries", "heartbeat"
 std::string label_of(const AppendEntries& body);
-/// "ok #3", "no #4"
+/// "accepted #3", "rejected #4"
 std::string label_of(const AppendEntriesReply& body);
 /// "snapshot #5, 0 of 210 bytes"
 std::string label_of(const InstallSnapshot& body);
-/// "ok 64 bytes", "no bytes"
+/// "has 64 bytes"
 std::string label_of(const InstallSnapshotReply& body);
-/// "still leader?"
+/// "leader check"
 std::string label_of(const VerifyLeader& body);
-/// "yes", "no"
+/// "confirmed", "rejected"
 std::string label_of(const VerifyLeaderReply& body);
-/// "read index?"
+/// "ReadIndex"
 std::string label_of(const ReadIndex& body);
-/// "read #5", "no"
+/// "read index #5", "rejected"
 std::string label_of(const ReadIndexReply& body);
-/// "pre-vote yes"
+/// "pre-vote granted"
 std::string label_of(const RequestPreVoteReply& body);
 
 }  // namespace raft

@@ -52,11 +52,11 @@ class Recording {
     for (const ServerId server : everyone_in(trace_)) {
       name("thread_name", server.value, to_string(server));
     }
-    name("thread_name", everywhere, "the world");
+    name("thread_name", everywhere, "cluster");
   }
 
   static std::string state(const Look& look) {
-    if (!look.up) return "stopped";
+    if (!look.up) return "crashed";
     return role_and_term(look.role, look.term) + (look.paused ? ", paused" : "");
   }
   void begin_slice(ServerId server, VirtualTime at) {

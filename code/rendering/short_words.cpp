@@ -11,9 +11,9 @@ namespace {
 std::string why_lost(trace::LossReason reason) {
   switch (reason) {
     case trace::LossReason::cut:
-      return "cut";
+      return "link cut";
     case trace::LossReason::receiver_down:
-      return "stopped";
+      return "receiver down";
     case trace::LossReason::dropped:
       return "dropped";
     case trace::LossReason::lost:
@@ -22,7 +22,7 @@ std::string why_lost(trace::LossReason reason) {
   return "lost";
 }
 
-// The numbers of the servers, e.g. "1–3 5".
+// The servers in ranges, e.g. "S1–3 S5".
 std::string ranges_of(ServerSet servers) {
   std::string text;
   for (unsigned first = 1; first <= ServerId::highest; ++first) {
@@ -32,8 +32,8 @@ std::string ranges_of(ServerSet servers) {
     if (!in(first)) continue;
     unsigned last = first;
     while (in(last + 1)) ++last;
-    text += (text.empty() ? "" : " ") + std::to_string(first);
-    if (last > first) text += (last == first + 1 ? " " : "–") + std::to_string(last);
+    text += (text.empty() ? "S" : " S") + std::to_string(first);
+    if (last > first) text += (last == first + 1 ? " S" : "–") + std::to_string(last);
     first = last;
   }
   return text;
@@ -41,8 +41,8 @@ std::string ranges_of(ServerSet servers) {
 
 std::string returned(const trace::Returned& e) {
   const std::string who = "client " + std::to_string(e.client) + ": ";
-  if (e.outcome == trace::Outcome::refused) return who + "refused";
-  if (e.outcome == trace::Outcome::unknown && e.result.empty()) return who + "no answer";
+  if (e.outcome == trace::Outcome::refused) return who + "rejected";
+  if (e.outcome == trace::Outcome::unknown && e.result.empty()) return who + "no response";
   return who + (e.result.empty() ? "done" : readable(e.result));
 }
 
@@ -78,15 +78,16 @@ class Notes {
     }
   }
   void operator()(const trace::Refused& e) {
-    add(NoteKind::fault, e.other_holder ? "turns it away" : "refuses it");
+    add(NoteKind::fault, e.other_holder ? "rejects: wrong ID" : "rejects: invalid");
   }
   void operator()(const trace::Joined&) { add(NoteKind::other, "joins"); }
   void operator()(const trace::TimedOut&) {}
   void operator()(const trace::RoleChanged& e) {
     // Chapter 1's servers know no terms, and there may be many that take writes.
-    if (e.role == RoleName::leader && e.term == Term{}) return add(NoteKind::role, "takes writes");
+    if (e.role == RoleName::leader && e.term == Term{})
+      return add(NoteKind::role, "accepts writes");
     const std::string term = ", term " + to_string(e.term);
-    if (e.role == RoleName::candidate) return add(NoteKind::role, "stands" + term);
+    if (e.role == RoleName::candidate) return add(NoteKind::role, "candidate" + term);
     if (e.role == RoleName::leader) return add(NoteKind::role, "leader" + term);
     if (e.leader) return add(NoteKind::role, "follows " + to_string(*e.leader));
     add(NoteKind::role, "follower" + term);
@@ -97,12 +98,12 @@ class Notes {
   void operator()(const trace::Appended& e) {
     // Chapter 1's servers execute at once what they write.
     const bool naive = !e.entries.empty() && e.entries[0].term == Term{};
-    const std::string verb = naive ? "executes " : "appends ";
+    const std::string verb = naive ? "applies " : "appends ";
     if (e.entries.size() == 1) return add(NoteKind::log, verb + entry_text(e.entries[0]));
     add(NoteKind::log, "appends " + std::to_string(e.entries.size()) + " entries");
   }
   void operator()(const trace::Truncated& e) {
-    add(NoteKind::log, "removes " + place(e.first) + "…");
+    add(NoteKind::log, "truncates from " + place(e.first));
   }
   void operator()(const trace::Committed& e) { add(NoteKind::log, "commits " + place(e.index)); }
   void operator()(const trace::Applied&) {}
@@ -110,20 +111,20 @@ class Notes {
     if (e.index.value == 0) return;
     const std::string old = e.members.joint() ? ranges_of(e.members.outgoing) + " and " : "";
     const ServerSet learners = e.members.learners;
-    add(NoteKind::log, "members " + old + ranges_of(e.members.voters) +
+    add(NoteKind::log, "config " + old + ranges_of(e.members.voters) +
                            (learners.empty() ? "" : " + " + ranges_of(learners)));
   }
-  void operator()(const trace::ChangeAbandoned&) { add(NoteKind::other, "gives up the change"); }
+  void operator()(const trace::ChangeAbandoned&) { add(NoteKind::other, "aborts the change"); }
   void operator()(const trace::SnapshotTaken& e) {
-    add(NoteKind::log, "snapshot " + place(e.snapshot.last.index));
+    add(NoteKind::log, "takes snapshot " + place(e.snapshot.last.index));
   }
   void operator()(const trace::SnapshotInstalled& e) {
-    add(NoteKind::log, "takes snapshot " + place(e.snapshot.last.index));
+    add(NoteKind::log, "installs snapshot " + place(e.snapshot.last.index));
   }
   void operator()(const trace::Saved&) {}
   void operator()(const trace::Crashed&) { add(NoteKind::fault, "CRASH"); }
   void operator()(const trace::Stopped& e) {
-    add(NoteKind::fault, (e.at_start ? "DOES NOT START: " : "STOPS: ") + readable(e.why));
+    add(NoteKind::fault, (e.at_start ? "FAILS TO START: " : "STOPS: ") + readable(e.why));
   }
   void operator()(const trace::Restarted& e) {
     add(NoteKind::repair, "restarts, term " + to_string(e.term_and_vote.current_term));
@@ -132,15 +133,15 @@ class Notes {
   void operator()(const trace::Resumed&) { add(NoteKind::repair, "resumes"); }
   void operator()(const trace::ClockRate& e) {
     add(NoteKind::fault,
-        "clock " + std::to_string(e.permille / 10) + "." + std::to_string(e.permille % 10) + " %");
+        "clock " + std::to_string(e.permille / 10) + "." + std::to_string(e.permille % 10) + "%");
   }
   void operator()(const trace::DiskChanged& e) {
-    add(e.how == "well" ? NoteKind::repair : NoteKind::fault, "disk " + readable(e.how));
+    if (e.how == "well") return add(NoteKind::repair, "disk healthy");
+    add(NoteKind::fault, "disk " + readable(e.how));
   }
   void operator()(const trace::Invoked& e) {
-    const std::string again = e.again ? "again " : "";
-    add(NoteKind::client,
-        "client " + std::to_string(e.client) + " asks " + again + readable(e.command));
+    const std::string verb = e.again ? " retries " : " sends ";
+    add(NoteKind::client, "client " + std::to_string(e.client) + verb + readable(e.command));
   }
   void operator()(const trace::Returned& e) { add(NoteKind::client, returned(e)); }
   void operator()(const trace::ReadAsked& e) {
@@ -148,7 +149,7 @@ class Notes {
   }
   void operator()(const trace::ReadAnswered& e) {
     add(NoteKind::client,
-        command_text(e.key) + (e.value ? " is " + readable(*e.value) : "? ask the leader"));
+        e.value ? command_text(e.key) + " is " + readable(*e.value) : "rejects the read");
   }
   // These concern all, and are told across the whole picture.
   void operator()(const trace::LinkCut&) {}
@@ -174,7 +175,7 @@ class Notes {
     for (const ServerId receiver : receivers) to.add(receiver);
     const bool all = to.size() > 2 && to == everyone_.without(first.message.from);
     add(NoteKind::departure, "→ " + (all ? std::string("all") : to_string(to)) + " " +
-                                 brief(first.message) + (first.copy_of ? ", again" : ""));
+                                 brief(first.message) + (first.copy_of ? ", duplicate" : ""));
     return receivers.size() - 1;
   }
 

@@ -1,7 +1,7 @@
 #pragma once
 /// @file
 /// The same voice as rendering/words.h, in the few characters that a table's cell or a label beside
-/// an arrow has: "votes for S2", "vote yes", "append x=1". The full sentence is never far away.
+/// an arrow has: "votes for S2", "vote granted", "append x=1". The full sentence is never far away.
 
 #include <cstddef>
 #include <cstdint>
@@ -16,8 +16,8 @@ namespace raft {
 /// not be told apart.
 inline constexpr std::size_t term_colours = 12;
 
-/// "RequestVote", "vote yes", "append x=1", "append 3 entries", "heartbeat", "ok #3", "no #4"; of a
-/// term without a colour of its own with the term, e.g. "vote yes, term 13".
+/// "RequestVote", "vote granted", "append x=1", "heartbeat", "accepted #3", "rejected #4"; of a
+/// term without a colour of its own with the term, e.g. "vote granted, term 13".
 std::string brief(const Message& message);
 
 /// What kind of news a note is: it decides how the note looks.

@@ -291,14 +291,14 @@ class Drawing {
     };
     items.push_back({life(1, "follower"), "follower", 13});
     if (picture_.terms.empty()) {
-      items.push_back({life(5, "leader"), "takes writes", 15});
-      items.push_back({cell("raft-t0 raft-done", "x=1"), "executed", 37});
+      items.push_back({life(5, "leader"), "accepts writes", 15});
+      items.push_back({cell("raft-t0 raft-done", "x=1"), "applied", 37});
     } else {
       const std::string hatch = " style=\"fill:url(#" + id_ + "-hatch0)\"";
       items.push_back({life(4, "candidate", hatch), "candidate", 15});
       items.push_back({life(5, "leader"), "leader", 15});
       items.push_back({cell("raft-t1 raft-done", "1:x"), "committed", 37});
-      items.push_back({cell("raft-t1", "1:x"), "not yet", 37});
+      items.push_back({cell("raft-t1", "1:x"), "not known to be committed", 37});
     }
     std::string legend = "<g" + classes("raft-legend") + ">";
     int x = 12;

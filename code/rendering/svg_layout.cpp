@@ -217,7 +217,7 @@ class Layout {
       const LogIndex commit = std::get<AppendEntries>(message.body).leader_commit;
       if (commit > replay_.of(message.to).commit_index) label = "commit " + place_of(commit);
     }
-    if (sent.copy_of && !label.empty()) label += ", again";
+    if (sent.copy_of && !label.empty()) label += ", duplicate";
     departures_[sent.id] = {y, picture_.arrows.size()};
     picture_.arrows.push_back({.x1 = column.x,
                                .y1 = y,
@@ -293,7 +293,7 @@ class Layout {
                                (e.met ? "" : ", but found " + readable(e.found))});
                      },
                      [&](const trace::Violated& e) {
-                       std::vector<std::string> lines{readable(e.invariant) + " is broken"};
+                       std::vector<std::string> lines{readable(e.invariant) + " is violated"};
                        for (const std::string& fact : e.facts) lines.push_back(readable(fact));
                        banner(Kind::violation, lines);
                      },
@@ -359,7 +359,7 @@ class Layout {
       picture_.pills.push_back(
           {.box = {column.x - width / 2, y, width, pill_height},
            .text = text,
-           .title = to_string(leader) + " sent heartbeats that brought nothing new"});
+           .title = to_string(leader) + " sent routine heartbeats, which changed no state"});
       column.free = y + pill_height + 8;
       cursor_ = std::max(cursor_, y);
     }
@@ -404,9 +404,9 @@ class Layout {
       const Look& look = replay_.of(server);
       end_life(column, look, y);
       const bool writes = look.role == RoleName::leader && look.term == Term{};
-      const std::string role = look.up ? std::string(role_text(look.role)) : "stopped";
+      const std::string role = look.up ? std::string(role_text(look.role)) : "crashed";
       const std::string term = trace_.header.terms ? ", term " + to_string(look.term) : "";
-      const std::string text = writes ? "takes writes" : role + term;
+      const std::string text = writes ? "accepts writes" : role + term;
       const TraceEvent event{.server = server,
                              .what = trace::RoleChanged{look.role, look.term, {}}};
       const NoteKind kind = look.up ? NoteKind::role : NoteKind::fault;

@@ -22,9 +22,9 @@ Picture::Cell cell_of(const Look& look, LogIndex i, int y, int most) {
           .committed = committed,
           .text = text,
           .title = place(i) + " " + entry_text(look.log[i]) +
-                   (executed    ? ", executed"
+                   (executed    ? ", applied"
                     : committed ? ", committed"
-                                : ", not committed")};
+                                : ", not known to be committed")};
 }
 
 // All that was given up, in one piece.
@@ -32,7 +32,7 @@ Picture::Cell given_up(LogIndex last, int y) {
   const std::string text = up_to(last);
   return {.box = {0, y, std::max(text_width(text, 11) + 8, hint_width), pill_height},
           .text = text,
-          .title = "the log up to " + place(last) + " was given up: it is in the snapshot",
+          .title = "the log up to " + place(last) + " was compacted into a snapshot",
           .given_up = true};
 }
 

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "rendering/short_words.h"
+#include "rendering/terminal_legend.h"
 #include "rendering/words.h"
 #include "text/counted.h"
 #include "text/readable.h"
@@ -16,7 +17,8 @@ namespace raft {
 namespace {
 
 constexpr std::size_t time_width = 9;
-constexpr std::size_t narrowest_column = 14;  // 5 servers in 80 characters
+constexpr std::size_t narrowest_column = 20;  // fits "→ S1 vote granted"
+constexpr std::size_t narrowest_note = 20;    // to the right of the lines
 
 std::string spaces(std::size_t count) { return std::string(count, ' '); }
 
@@ -45,18 +47,12 @@ class Paint {
   bool on_;
 };
 
-std::string lifeline(const Look& look) {
-  if (!look.up) return " ";
-  if (look.paused) return "╎";
-  switch (look.role) {
-    case RoleName::candidate:
-      return "┊";
-    case RoleName::leader:
-      return "┃";
-    case RoleName::follower:
-      break;
-  }
-  return "│";
+// The text in lines of at most `width` characters; all but the first are indented.
+std::vector<std::string> hanging(const std::string& text, std::size_t width) {
+  if (length_of(text) <= width) return {text};
+  std::vector<std::string> rows = wrapped(text, width - 2);
+  for (std::size_t i = 1; i < rows.size(); ++i) rows[i].insert(0, "  ");
+  return rows;
 }
 
 class Table {
@@ -72,7 +68,7 @@ class Table {
     column_ = (width_ - time_width) / servers;
     columns_ = column_ >= narrowest_column;
     column_ = std::min<std::size_t>(column_, 30);
-    lanes_ = columns_ || 3 * everyone_.size() + time_width + 24 <= width_;
+    lanes_ = columns_ || 3 * everyone_.size() + time_width + 4 + narrowest_note <= width_;
   }
 
   std::string draw() {
@@ -135,7 +131,6 @@ class Table {
       }
     }
     replay(step);
-    if (!columns_) flush();
   }
 
   // What a server decides within one step may share a line.
@@ -143,34 +138,14 @@ class Table {
     return kind == NoteKind::role || kind == NoteKind::vote || kind == NoteKind::log;
   }
 
-  void add(Lines& lines, const Note& note, bool may_join) const {
-    const std::string text = columns_ && column_ < 20 ? narrow(note.text) : note.text;
-    if (may_join && length_of(lines.back().second) + 2 + length_of(text) <= column_ - 3) {
-      lines.back().second += ", " + text;
+  void add(Lines& lines, const Note& note, bool may_join) {
+    legend_.add_note(note);
+    const std::size_t room = columns_ ? column_ - 3 : room_beside(spaces(4));
+    if (may_join && length_of(lines.back().second) + 2 + length_of(note.text) <= room) {
+      lines.back().second += ", " + note.text;
     } else {
-      lines.emplace_back(style_of(note), text);
+      lines.emplace_back(style_of(note), note.text);
     }
-  }
-
-  // Words for cells that have only a dozen characters.
-  static std::string narrow(std::string text) {
-    static constexpr std::pair<std::string_view, std::string_view> shorter[] = {
-        {"← ", "←"},
-        {"→ ", "→"},
-        {"✗ ", "✗"},
-        {"RequestVote", "vote?"},
-        {"follower, ", ""},
-        {"append ", "+ "},
-        {"appends ", "+ "},
-        {"heartbeat", "beat"},
-        {" entries", ""},
-        {"stands, ", "stands "},
-        {"leader, ", "leader "}};
-    for (const auto& [from, to] : shorter) {
-      const std::size_t at = text.find(from);
-      if (at != std::string::npos) text.replace(at, from.size(), to);
-    }
-    return text;
   }
 
   // Whether the step may stand beside those of the block: at the same time, and not because of
@@ -221,10 +196,8 @@ class Table {
     std::size_t height = 0;
     for (const auto& [server, cell] : block.cells) {
       for (const auto& [style, text] : cell) {
-        bool first = true;
-        for (const std::string& part : wrapped(text, column_ - 3 - (first ? 0 : 2))) {
-          rows[server].emplace_back(style, (first ? "" : "  ") + part);
-          first = false;
+        for (const std::string& part : hanging(text, column_ - 3)) {
+          rows[server].emplace_back(style, part);
         }
       }
       height = std::max(height, rows[server].size());
@@ -245,20 +218,45 @@ class Table {
     return paint_(content.first, text) + spaces(column_ - 2 - length_of(text));
   }
 
+  // Without columns: the room for a note to the right of the servers' lines and these names.
+  std::size_t room_beside(const std::string& names) const {
+    const std::size_t used = time_width + (lanes_ ? 3 * everyone_.size() : 0) + length_of(names);
+    return width_ - std::min(used, width_);
+  }
+
+  static std::string names_of(ServerSet servers) { return padded(to_string(servers) + " ", 4); }
+
+  // Servers that do the same at the same time share their rows.
   void flush_lines(const Block& block) {
-    const std::size_t room = width_ - time_width - (lanes_ ? 3 * everyone_.size() : 0) - 4;
-    bool first = true;
+    std::string at = milliseconds(block.at);
+    ServerSet shown;
     for (const auto& [server, cell] : block.cells) {
+      if (shown.contains(server)) continue;
+      ServerSet group{server};
+      for (const auto& [other, its_cell] : block.cells) {
+        if (shown.contains(other) || its_cell != cell) continue;
+        if (room_beside(names_of(group | ServerSet{other})) >= narrowest_note) group.add(other);
+      }
+      shown = shown | group;
+      const std::string names = names_of(group);
       for (const auto& [style, text] : cell) {
-        std::string line = time(first ? milliseconds(block.at) : "");
-        for (const ServerId other : everyone_) {
-          if (lanes_) line += line_of(other) + (other == server ? "◂ " : "  ");
+        bool first = true;
+        for (const std::string& part : hanging(text, room_beside(names))) {
+          std::string line = time(std::exchange(at, "")) + lanes(first ? group : ServerSet{});
+          finish(line + (first ? names : spaces(names.size())) + paint_(style, part));
+          first = false;
         }
-        finish(line + padded(to_string(server), 4) +
-               paint_(style, shortened(text, std::max<std::size_t>(room, 20))));
-        first = false;
       }
     }
+  }
+
+  std::string lanes(ServerSet acting) {
+    std::string text;
+    if (!lanes_) return text;
+    for (const ServerId server : everyone_) {
+      text += line_of(server) + (acting.contains(server) ? legend_.add_marker() : " ") + " ";
+    }
+    return text;
   }
 
   std::string time(const std::string& text) const {
@@ -266,11 +264,11 @@ class Table {
     return paint_("2", spaces(length < 7 ? 7 - length : 0) + text) + "  ";
   }
 
-  std::string line_of(ServerId server) const {
+  std::string line_of(ServerId server) {
     const Look& look = replay_.of(server);
     if (!present_.contains(server)) return " ";
     return paint_((look.role == RoleName::leader ? "1;" : "") + Paint::term(look.term),
-                  lifeline(look));
+                  legend_.add_line(look));
   }
 
   void finish(std::string line) {
@@ -328,7 +326,7 @@ class Table {
 
   void violation(const trace::Violated& e) {
     text_ += "\n";
-    banner("", "1;37;41", " BROKEN: " + readable(e.invariant) + " ", false);
+    banner("", "1;37;41", " VIOLATED: " + readable(e.invariant) + " ", false);
     for (const std::string& fact : e.facts) banner("- ", "31", readable(fact), false);
   }
 
@@ -340,25 +338,21 @@ class Table {
       text_ += paint_((look.role == RoleName::leader ? "1;" : "") + Paint::term(look.term), about);
       text_ += strip(look, width_ - length_of(about)) + "\n";
     }
-    const bool cut = std::ranges::any_of(
-        everyone_, [&](ServerId s) { return replay_.of(s).log.start() > LogIndex{}; });
-    const std::string notation =
-        trace_.header.terms ? "term:command, [committed] or (not yet)" : "[executed]";
-    text_ += paint_("2", notation) + "\n";
-    if (cut) text_ += paint_("2", "…#5 is up to there in a snapshot") + "\n";
+    for (const std::string& row : legend_.lines(width_)) text_ += paint_("2", row) + "\n";
   }
 
   std::string state_of(const Look& look) const {
     if (!trace_.header.terms) {
       const bool writes = look.role == RoleName::leader;
-      return padded(!look.up ? "stopped" : writes ? "takes writes" : "follows", 13);
+      return padded(!look.up ? "crashed" : writes ? "accepts writes" : "follower", 15);
     }
-    const std::string role = look.up ? std::string(role_text(look.role)) : "stopped";
+    const std::string role = look.up ? std::string(role_text(look.role)) : "crashed";
     return padded(role, 10) + " term " + padded(to_string(look.term), 3);
   }
 
   // The log, its last entries if not all have room.
-  std::string strip(const Look& look, std::size_t room) const {
+  std::string strip(const Look& look, std::size_t room) {
+    if (look.log.start() > LogIndex{}) legend_.add_compacted(look.log.start());
     const std::string gone = look.log.start() == LogIndex{} ? "" : up_to(look.log.start()) + " ";
     if (look.log.empty()) return gone.empty() ? "log empty" : gone;
     std::string text;
@@ -368,6 +362,7 @@ class Table {
       const std::string content = shortened(entry_text(look.log[i]), 16);
       if (used + length_of(content) + 2 > room) return "… " + text;
       used += length_of(content) + 2;
+      legend_.add_log_entry(look.log[i], committed);
       const std::string boxed = committed ? "[" + content + "]" : "(" + content + ")";
       text = paint_((committed ? "1;" : "") + Paint::term(look.log[i].term), boxed) + text;
     }
@@ -383,6 +378,7 @@ class Table {
   bool columns_ = true;
   bool lanes_ = true;  // each server has a line of its own, down the table
   Paint paint_;
+  TerminalLegend legend_;
   Replay replay_;
   Block block_;
   std::map<ServerId, std::size_t> rounds_;

@@ -58,7 +58,7 @@ class Story {
 
   void tell_rounds(VirtualTime at) {
     for (const auto& [leader, count] : rounds_) {
-      line(at, to_string(leader), "sent heartbeats with nothing new: " + counted(count, "round"));
+      line(at, to_string(leader), "sent routine heartbeats: " + counted(count, "round"));
     }
     rounds_.clear();
   }
@@ -96,7 +96,7 @@ class Story {
     std::string what = "->";
     for (const ServerId receiver : receivers) what += " " + to_string(receiver);
     what += " " + contents_of(first.message);
-    if (first.copy_of) what += " (a copy made by the network)";
+    if (first.copy_of) what += " (duplicate)";
     line(events[0].at, to_string(first.message.from), what);
     return receivers.size() - 1;
   }
@@ -114,7 +114,7 @@ class Story {
 
   void violation(const TraceEvent& event, const trace::Violated& e) {
     separate();
-    text_ += "BROKEN: " + readable(e.invariant);
+    text_ += "VIOLATED: " + readable(e.invariant);
     if (event.server)
       text_ += ", at " + milliseconds(event.at) + " ms, by a step of " + to_string(*event.server);
     text_ += "\n";

@@ -38,7 +38,7 @@ std::string groups_of(std::span<const ServerSet> groups) {
 std::string members_of(const Configuration& members) {
   const std::string old = members.joint() ? to_string(members.outgoing) + " and " : "";
   const std::string learners =
-      members.learners.empty() ? "" : ", as learners " + to_string(members.learners);
+      members.learners.empty() ? "" : " with learners " + to_string(members.learners);
   return old + to_string(members.voters) + learners;
 }
 
@@ -46,7 +46,7 @@ std::string content_of(const Entry& entry) {
   if (entry.kind == EntryKind::no_op) return "no-op";
   if (entry.kind == EntryKind::command) return readable(entry.command.bytes());
   const auto members = decode_configuration(entry.command);
-  return members ? "members " + members_of(*members) : "members unreadable";
+  return members ? "config " + members_of(*members) : "unreadable config";
 }
 
 std::string command_text(std::string_view command) {
@@ -131,18 +131,18 @@ std::string possessive(const trace::Flight* flight) {
 }
 
 std::string lost_text(const trace::Flight* flight, trace::LossReason why) {
-  const std::string text = "never hears " + possessive(flight) + ": ";
+  const std::string text = "does not receive " + possessive(flight) + ": ";
   switch (why) {
     case trace::LossReason::cut:
       return text + "the link is cut";
     case trace::LossReason::receiver_down:
-      return text + "it is stopped";
+      return text + "the receiver has crashed";
     case trace::LossReason::dropped:
-      return text + "it was dropped";
+      return text + "the message was dropped";
     case trace::LossReason::lost:
       break;
   }
-  return text + "it is lost on the way";
+  return text + "the network lost the message";
 }
 
 std::string saved_text(const trace::Saved& e) {
@@ -150,18 +150,17 @@ std::string saved_text(const trace::Saved& e) {
   if (e.term_and_vote) {
     text = of_term(e.term_and_vote->current_term) + ", " + vote_text(e.term_and_vote->voted_for);
   }
-  if (e.log_from)
-    text += (text.empty() ? "" : ", ") + ("its log from " + place(*e.log_from) + " on");
+  if (e.log_from) text += (text.empty() ? "" : ", ") + ("its log from " + place(*e.log_from));
   if (e.log_start)
-    text += (text.empty() ? "" : ", ") + ("that its log starts after " + place(*e.log_start));
+    text += (text.empty() ? "" : ", ") + ("a compaction up to " + place(*e.log_start));
   return "saves " + (text.empty() ? "nothing" : text);
 }
 
 std::string role_changed_text(const trace::RoleChanged& e, bool is_leader) {
-  if (e.role == RoleName::candidate) return "stands for election in " + of_term(e.term);
+  if (e.role == RoleName::candidate) return "starts an election in " + of_term(e.term);
   // Chapter 1's servers know no terms, and there may be many that take writes.
   if (e.role == RoleName::leader)
-    return e.term == Term{} ? "takes writes" : "leads " + of_term(e.term);
+    return e.term == Term{} ? "accepts writes" : "becomes leader of " + of_term(e.term);
   if (e.leader && !is_leader) {
     return "follows " + to_string(*e.leader) + (e.term == Term{} ? "" : " in " + of_term(e.term));
   }
@@ -176,11 +175,10 @@ std::string returned_text(const trace::Returned& e, bool by_server) {
     return (by_server ? "rejects " + client : client + " is rejected") + which + result;
   }
   if (e.outcome == trace::Outcome::unknown && e.result.empty()) {
-    return (by_server ? "leaves " + client + " without an answer"
-                      : client + " never gets an answer") +
+    return (by_server ? "never responds to " + client : client + " never receives a response") +
            which;
   }
-  return (by_server ? "answers " + client : client + " has an answer") + which +
+  return (by_server ? "responds to " + client : client + " receives a response") + which +
          (result.empty() ? ": done" : result);
 }
 
@@ -190,11 +188,11 @@ struct Deed {
 
   std::string operator()(const trace::Sent& e) const {
     return "-> " + to_string(e.message.to) + " " + contents_of(e.message) +
-           (e.copy_of ? " (a copy made by the network)" : "");
+           (e.copy_of ? " (duplicate)" : "");
   }
   std::string operator()(const trace::Delivered& e) const {
     const trace::Flight* flight = flights.find(e.id);
-    if (!flight) return "hears an unknown message";
+    if (!flight) return "receives an unknown message";
     return "<- " + to_string(flight->message().from) + " " + contents_of(flight->message());
   }
   std::string operator()(const trace::Lost& e) const {
@@ -203,13 +201,11 @@ struct Deed {
   std::string operator()(const trace::Refused& e) const {
     const std::string message = possessive(flights.find(e.id));
     if (e.other_holder)
-      return "turns " + message + " away: it was for, or from, somebody else in that seat";
-    return "refuses " + message + ": no honest server sends it";
+      return "rejects " + message + ": it is to or from another member with the same server ID";
+    return "rejects " + message + ": the message is invalid";
   }
-  std::string operator()(const trace::Joined&) const { return "is in the cluster"; }
-  std::string operator()(const trace::TimedOut&) const {
-    return "has waited too long for a leader";
-  }
+  std::string operator()(const trace::Joined&) const { return "starts for the first time"; }
+  std::string operator()(const trace::TimedOut&) const { return "times out waiting for a leader"; }
   std::string operator()(const trace::RoleChanged& e) const {
     return role_changed_text(e, e.leader == event.server);
   }
@@ -222,90 +218,92 @@ struct Deed {
     return "appends " + entries_text(e.entries) + " at " + place(e.first);
   }
   std::string operator()(const trace::Truncated& e) const {
-    return "removes its entries from " + place(e.first) + " on";
+    return "truncates its log from " + place(e.first);
   }
   std::string operator()(const trace::Committed& e) const {
     return "commits up to " + place(e.index);
   }
   std::string operator()(const trace::Applied& e) const {
-    return "executes " + place(e.index) + ": " + readable(e.command) +
-           (e.result.empty() ? "" : ", which gives " + readable(e.result));
+    return "applies " + place(e.index) + ": " + readable(e.command) +
+           (e.result.empty() ? "" : ", which returns " + readable(e.result));
   }
   std::string operator()(const trace::MembersChanged& e) const {
-    return "counts as members " + members_of(e.members) +
-           (e.index.value == 0 ? " from the beginning" : ", by the entry at " + place(e.index));
+    if (e.index.value == 0) return "uses the initial configuration " + members_of(e.members);
+    return std::string(e.members.joint() ? "uses the joint" : "uses the") + " configuration " +
+           members_of(e.members) + ", from the entry at " + place(e.index);
   }
   std::string operator()(const trace::ChangeAbandoned&) const {
-    return "gives up on a newcomer that does not catch up";
+    return "aborts the membership change: a new server did not catch up";
   }
   std::string operator()(const trace::SnapshotTaken& e) const {
-    return "has a snapshot of its state up to " + place(e.snapshot.last.index) +
-           ", and its log starts after " + place(e.log_start);
+    return "takes a snapshot up to " + place(e.snapshot.last.index) +
+           "; its log now starts after " + place(e.log_start);
   }
   std::string operator()(const trace::SnapshotInstalled& e) const {
-    return "takes the snapshot up to " + place(e.snapshot.last.index) +
-           " in place of its state and its log";
+    return "installs the snapshot up to " + place(e.snapshot.last.index) +
+           ", replacing its state and its log";
   }
   std::string operator()(const trace::Saved& e) const { return saved_text(e); }
   std::string operator()(const trace::Crashed&) const {
-    return "crashes, and forgets what its disk does not hold";
+    return "crashes and loses its volatile state";
   }
   std::string operator()(const trace::Stopped& e) const {
-    return (e.at_start ? "does not start: " : "stops by itself: ") + readable(e.why);
+    return (e.at_start ? "fails to start: " : "stops with an error: ") + readable(e.why);
   }
   std::string operator()(const trace::Restarted& e) const {
     return "restarts with " + of_term(e.term_and_vote.current_term) + ", " +
            vote_text(e.term_and_vote.voted_for) +
-           (e.snapshot ? ", a snapshot up to " + place(*e.snapshot) : "") + " and a log up to " +
-           place(e.last_index);
+           (e.snapshot ? ", a snapshot up to " + place(*e.snapshot) : "") +
+           (e.last_index.value == 0 ? " and an empty log"
+                                    : " and a log up to " + place(e.last_index));
   }
   std::string operator()(const trace::Paused&) const { return "is paused"; }
-  std::string operator()(const trace::Resumed&) const { return "goes on after its pause"; }
+  std::string operator()(const trace::Resumed&) const { return "resumes"; }
   std::string operator()(const trace::ClockRate& e) const {
     return "has a clock that runs at " + std::to_string(e.permille / 10) + "." +
-           std::to_string(e.permille % 10) + " % of the right speed";
+           std::to_string(e.permille % 10) + "% of normal speed";
   }
   std::string operator()(const trace::DiskChanged& e) const {
-    return "has another disk from now on: " + readable(e.how);
+    return e.how == "well" ? "has a healthy disk again" : "has a disk change: " + readable(e.how);
   }
   std::string operator()(const trace::LinkCut& e) const {
     return "messages from " + to_string(e.from) + " to " + to_string(e.to) +
            " are lost from now on";
   }
   std::string operator()(const trace::LinkMended& e) const {
-    return "messages from " + to_string(e.from) + " to " + to_string(e.to) + " arrive again";
+    return "messages from " + to_string(e.from) + " to " + to_string(e.to) + " are delivered again";
   }
   std::string operator()(const trace::Partitioned& e) const {
-    return "the network splits: " + groups_of(e.groups);
+    return "the network is partitioned: " + groups_of(e.groups);
   }
-  std::string operator()(const trace::Healed&) const { return "every link works again"; }
+  std::string operator()(const trace::Healed&) const { return "the network is healed"; }
   std::string operator()(const trace::Invoked& e) const {
     const std::string client = "client " + std::to_string(e.client);
     const std::string which = " (operation " + std::to_string(e.operation) + ")";
     if (e.again) {
-      return client + " hears nothing and asks again, now " + to_string(*e.again) + ", for " +
-             readable(e.command) + which;
+      return client + " times out and retries " + readable(e.command) + " at " +
+             to_string(*e.again) + which;
     }
-    return (event.server ? "is asked by " + client : client + " asks") + " for " +
+    return (event.server ? "receives a request from " + client + ": " : client + " requests ") +
            readable(e.command) + which;
   }
   std::string operator()(const trace::Returned& e) const {
     return returned_text(e, event.server.has_value());
   }
   std::string operator()(const trace::ReadAsked& e) const {
-    return "is asked to read " + command_text(e.key) + way_of_reading(e.policy);
+    return "receives a request to read " + command_text(e.key) + way_of_reading(e.policy);
   }
   std::string operator()(const trace::ReadAnswered& e) const {
-    if (!e.value) return "does not lead, and does not say what " + command_text(e.key) + " is";
-    return "answers that " + command_text(e.key) + " is " + readable(*e.value);
+    if (!e.value) return "rejects the read of " + command_text(e.key) + ": not the leader";
+    return "responds that " + command_text(e.key) + " is " + readable(*e.value);
   }
   std::string operator()(const trace::Caption& e) const { return readable(e.text); }
   std::string operator()(const trace::Expectation& e) const {
     const std::string text = "expected " + readable(e.text) + ": ";
-    return text + (e.met ? "so it is" : "no, but " + readable(e.found));
+    return text + (e.met ? "met" : "not met, found " + readable(e.found));
   }
   std::string operator()(const trace::Violated& e) const {
-    std::string text = readable(e.invariant) + " is broken:";
+    std::string text = readable(e.invariant) + " is violated:";
     for (const std::string& fact : e.facts) text += " " + readable(fact);
     return text;
   }
@@ -338,8 +336,11 @@ std::string sentence(const TraceEvent& event, const trace::Flights& flights) {
 }
 
 std::string_view legend(bool terms) {
-  if (!terms) return "#5 is the place with index 5 in a server's list of writes.";
-  return "#5 is the place with index 5 in a log; 3:x=1 is the command x=1, received in term 3.";
+  if (!terms)
+    return "#5 is index 5 in a server's log of writes. -> is a message sent, <- a message "
+           "received.";
+  return "#5 is log index 5. 3:x=1 is the command x=1 in an entry of term 3, and 3:- is a no-op.\n"
+         "3:{S1 S2} is a configuration entry. -> is a message sent, <- a message received.";
 }
 
 }  // namespace raft

@@ -25,7 +25,7 @@ std::string up_to(LogIndex index);
 std::string groups_of(std::span<const ServerSet> groups);
 /// "S1 S2 S3", or "S1 S2 and S3 S4" while joint.
 std::string members_of(const Configuration& members);
-/// The content of an entry: its command, "no-op", or "members S1 S2 S3".
+/// The content of an entry: its command, "no-op", or "config S1 S2 S3".
 std::string content_of(const Entry& entry);
 /// A command as the scenario language writes it: as it is, or in quotes where it must be.
 std::string command_text(std::string_view command);
@@ -47,13 +47,13 @@ std::string way_of_reading(ReadPolicy policy);
 /// term 2, commit #4".
 std::string contents_of(const Message& message);
 
-/// What happened, without the subject: "stands for election in term 2". If the event concerns no
+/// What happened, without the subject: "starts an election in term 2". If the event concerns no
 /// server, it is a whole sentence.
 std::string deed(const TraceEvent& event, const trace::Flights& flights);
-/// What happened, as a sentence without a full stop: "S1 stands for election in term 2".
+/// What happened, as a sentence without a full stop: "S1 starts an election in term 2".
 std::string sentence(const TraceEvent& event, const trace::Flights& flights);
 
-/// The notation, explained in one line; of a trace with terms or without.
+/// The notation, explained in a line or two; of a trace with terms or without.
 std::string_view legend(bool terms);
 
 }  // namespace raft

@@ -70,8 +70,9 @@ StatementOutcome agree(Stage& stage, const action::Agree& said) {
   }
   if (agreed(stage) || stage.violation()) return {};
   if (!offered) {
-    return failed(fmt::format("no leader took {} within {}", said.command, time_text(said.within)),
-                  "'run until leader' tells whether there is one");
+    return failed(
+        fmt::format("no leader accepted {} within {}", said.command, time_text(said.within)),
+        "use 'run until leader' to check that there is a leader");
   }
   return failed(
       fmt::format("{} was not applied by {} within {}", said.command,

@@ -80,7 +80,7 @@ ServerSet who_has_committed(const Stage& stage, std::string_view command) {
 }
 
 std::string voted_for_text(std::optional<ServerId> candidate) {
-  return candidate ? to_string(*candidate) : "nobody";
+  return candidate ? to_string(*candidate) : "no candidate";
 }
 
 std::string all_states_text(const Stage& stage) {
@@ -107,10 +107,10 @@ const HandRead* latest_read(const Stage& stage, const condition::ReadIs& asked) 
 }
 
 std::string answer_text(const std::optional<Answer>& answer) {
-  if (!answer) return "nothing has been asked yet";
+  if (!answer) return "no request has been made yet";
   const auto* refused = std::get_if<Refused>(&*answer);
   if (!refused) return "it was accepted";
-  return fmt::format("it was refused: {}", refusal_text(refused->why));
+  return fmt::format("it was rejected: {}", refusal_text(refused->why));
 }
 
 LogIndex end_of_snapshot(const Stage& stage, ServerId server) {
@@ -266,7 +266,7 @@ struct Found {
   std::string operator()(const condition::RoleIs& c) const { return state_text(stage, c.server); }
   std::string operator()(const condition::VoteIs& c) const {
     const TermAndVote mine = view(c.server).term_and_vote;
-    return fmt::format("in term {} {} has voted for {}", to_string(mine.current_term),
+    return fmt::format("in term {}, {} has voted for {}", to_string(mine.current_term),
                        to_string(c.server), voted_for_text(mine.voted_for));
   }
   std::string operator()(const condition::LogIs& c) const {
@@ -280,21 +280,21 @@ struct Found {
   }
   std::string operator()(const condition::AppliedIs& c) const {
     const LogIndex applied = stage.applied(c.server), due = view(c.server).last_applied;
-    return fmt::format(
-        "{} has applied up to {}{}", to_string(c.server), to_string(applied),
-        due > applied ? fmt::format(", and will up to {} when its disk is done", to_string(due))
-                      : "");
+    return fmt::format("{} has applied up to {}{}", to_string(c.server), to_string(applied),
+                       due > applied ? fmt::format(", and will apply up to {} after its disk write",
+                                                   to_string(due))
+                                     : "");
   }
   std::string operator()(const condition::DurableIs& c) const {
     const auto disk = stage.driver(c.server).on_disk();
-    if (!disk) return fmt::format("{} would not start: {}", to_string(c.server), disk.error());
-    return fmt::format("the disk of {} would give back the log up to {}", to_string(c.server),
+    if (!disk) return fmt::format("{} would fail to start: {}", to_string(c.server), disk.error());
+    return fmt::format("the log of {} is durable up to {}", to_string(c.server),
                        to_string(disk->log.last_index()));
   }
   std::string operator()(const condition::HasStopped& c) const {
     const std::string name = to_string(c.server), why = stage.why_stopped(c.server);
-    if (stage.running(c.server)) return name + " runs";
-    return name + (why.empty() ? " was crashed" : " has stopped: " + why);
+    if (stage.running(c.server)) return name + " is running";
+    return name + (why.empty() ? " has crashed" : " has stopped: " + why);
   }
   std::string operator()(const condition::StartIs& c) const {
     return fmt::format("the log of {} starts after {}", to_string(c.server),
@@ -302,8 +302,9 @@ struct Found {
   }
   std::string operator()(const condition::SnapshotIs& c) const {
     const LogIndex last = end_of_snapshot(stage, c.server);
-    return to_string(c.server) +
-           (last == LogIndex{} ? " has no snapshot" : "'s snapshot is up to " + to_string(last));
+    return to_string(c.server) + (last == LogIndex{}
+                                      ? " has no snapshot"
+                                      : "'s snapshot ends at index " + to_string(last));
   }
   std::string operator()(const condition::VotersAre& c) const {
     return fmt::format("voters {} = {}", to_string(c.server), members_text(view(c.server).members));
@@ -315,7 +316,7 @@ struct Found {
   }
   std::string operator()(const condition::ValueIs& c) const {
     const ServerSet servers = c.server ? ServerSet{*c.server} : caught_up_members(stage);
-    if (servers.empty()) return "no running member has applied all that is committed";
+    if (servers.empty()) return "no running member has applied every committed entry";
     std::string text;
     for (const ServerId server : servers) {
       text += fmt::format("{}{} on {}", text.empty() ? c.key + " is " : ", ",
@@ -326,11 +327,11 @@ struct Found {
   std::string operator()(const condition::ReadIs& c) const {
     const std::string name = to_string(c.server);
     const HandRead* read = latest_read(stage, c);
-    if (!read) return fmt::format("nobody has read {} at {}", c.key, name);
-    if (!read->reply) return fmt::format("{} has not answered", name);
+    if (!read) return fmt::format("no read of {} was sent to {}", c.key, name);
+    if (!read->reply) return fmt::format("{} has not responded", name);
     const auto* said = std::get_if<Executed>(&read->reply->outcome);
-    return said ? fmt::format("{} has answered {}", name, command_text(said->result))
-                : fmt::format("{} has refused", name);
+    return said ? fmt::format("{} returned {}", name, command_text(said->result))
+                : fmt::format("{} rejected the read", name);
   }
   std::string operator()(const condition::AllApplied&) const {
     const ServerSet members = running_members(stage);
@@ -350,7 +351,7 @@ struct Found {
   // Where one differs first from the largest: nobody reads two wholes to find that.
   std::string difference(const auto& size, const auto& of_two) const {
     const ServerSet members = running_members(stage);
-    if (members.empty()) return "no member runs";
+    if (members.empty()) return "no member is running";
     const ServerId largest = *std::ranges::max_element(members, {}, size);
     for (const ServerId server : members) {
       if (const std::string told = of_two(stage, largest, server); !told.empty()) return told;
@@ -359,8 +360,7 @@ struct Found {
   }
   std::string operator()(const condition::SameTerms&) const { return all_states_text(stage); }
   std::string operator()(const condition::MessagesAre& c) const {
-    return fmt::format("{} such messages; {}", stage.in_flight(c.filter).size(),
-                       in_flight_text(stage));
+    return fmt::format("{} matching; {}", stage.in_flight(c.filter).size(), in_flight_text(stage));
   }
   std::string operator()(const condition::SentAre& c) const {
     return fmt::format("{} {} sent{}", counted(amount(stage, c), c.bytes ? "byte" : "message"),
@@ -380,7 +380,7 @@ struct Found {
   }
 
   std::string violation() const {
-    return stage.violation() ? fmt::format("{} is broken", stage.violation()->invariant)
+    return stage.violation() ? fmt::format("{} is violated", stage.violation()->invariant)
                              : "every invariant holds";
   }
 };
@@ -408,8 +408,8 @@ std::string found(const Stage& stage, const Condition& condition,
 std::string state_text(const Stage& stage, ServerId server) {
   const View view = stage.view(server);
   const bool leads = view.role == RoleName::leader;
-  return fmt::format("{} is {}{}{}{} term {}", to_string(server),
-                     stage.running(server) ? "" : "stopped; it was ", leads ? "" : "a ",
+  return fmt::format("{} {}{}{}{} term {}", to_string(server),
+                     stage.running(server) ? "is " : "has crashed; it was ", leads ? "" : "a ",
                      role_text(view.role), leads ? " of" : " in",
                      to_string(view.term_and_vote.current_term));
 }
@@ -417,8 +417,8 @@ std::string state_text(const Stage& stage, ServerId server) {
 std::string in_flight_text(const Stage& stage) {
   constexpr std::size_t most = 6;
   const auto flights = stage.in_flight();
-  if (flights.empty()) return "nothing is on its way";
-  std::string text = "on their way: ";
+  if (flights.empty()) return "no message is in flight";
+  std::string text = "in flight: ";
   for (std::size_t i = 0; i < std::min(most, flights.size()); ++i) {
     text += fmt::format("{}{}{}", i == 0 ? "" : ", ", flight_text(stage, *flights[i]),
                         stage.is_held(*flights[i]) ? " (held)" : "");

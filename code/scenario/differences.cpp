@@ -26,9 +26,9 @@ std::string parting_text(const Stage& stage, ServerId one, ServerId other) {
     if (*first <= in.start()) return std::string("a snapshot");
     return in.contains(*first) ? entries_text(in.from(*first, 1)) : std::string("nothing");
   };
-  return fmt::format("from #{} on {} and {} differ: {} has {} there, {} has {}", to_string(*first),
-                     to_string(other), to_string(one), to_string(other), there(log), to_string(one),
-                     there(longer));
+  return fmt::format("at #{}, the logs of {} and {} diverge: {} has {}, {} has {}",
+                     to_string(*first), to_string(other), to_string(one), to_string(other),
+                     there(log), to_string(one), there(longer));
 }
 
 std::vector<std::string> pairs_in(const Stage& stage, ServerId server) {

@@ -37,7 +37,7 @@ struct Perform {
   StatementOutcome unless_acting(ServerId server) const {
     const std::string name = to_string(server);
     if (!stage.running(server)) {
-      return failed(name + " is stopped", fmt::format("'restart {}' first", name));
+      return failed(name + " has crashed", fmt::format("'restart {}' first", name));
     }
     if (stage.paused(server)) {
       return failed(name + " is paused", fmt::format("'resume {}' first", name));
@@ -48,7 +48,7 @@ struct Perform {
   // ---- the beginning
 
   StatementOutcome too_late() const {
-    return failed("the cluster is there already", "this can only be said before the first action");
+    return failed("the cluster has already started", "move this line before the first action");
   }
   StatementOutcome operator()(const action::Servers&) const { return too_late(); }
   StatementOutcome operator()(const action::UseNode&) const { return too_late(); }
@@ -72,9 +72,9 @@ struct Perform {
   StatementOutcome operator()(const action::ChangeDisk& a) const {
     if (a.needs_bytes() && !stage.setup().node->make_whole) {
       return failed(
-          "the disks of these servers hold values: they are never full, do not rot, have no "
-          "files, and fail only to sync",
-          "'node storage' at the beginning gives every server a disk of bytes");
+          "this node has a simplified disk without files, which cannot fill up or be corrupted and "
+          "can fail only to sync",
+          "start the scenario with 'node storage' to simulate files");
     }
     for (const ServerId server : a.server ? ServerSet{*a.server} : stage.servers()) {
       DiskModel model = stage.disk_model(server);
@@ -88,8 +88,8 @@ struct Perform {
                       "commit a command, then use 'compact " + to_string(server) + "'");
       }
       if (a.rots && !a.of_snapshot && !stage.rot_disk(server)) {
-        return failed(to_string(server) + " has synced nothing yet that could rot",
-                      "let it save something first: a term, a vote, an entry");
+        return failed(to_string(server) + " has no synced data to corrupt",
+                      "make it persist a term, a vote or an entry first");
       }
     }
     return {};
@@ -100,8 +100,9 @@ struct Perform {
   StatementOutcome operator()(const action::TimeOut& a) const {
     if (auto outcome = unless_acting(a.server); outcome.kind != Kind::done) return outcome;
     if (stage.view(a.server).role == RoleName::leader) {
-      return failed(fmt::format("{} leads; a leader has no election timer", to_string(a.server)),
-                    "let another server time out");
+      return failed(
+          fmt::format("{} is the leader, and a leader has no election timer", to_string(a.server)),
+          "time out another server");
     }
     stage.time_out(a.server);
     return {};
@@ -118,7 +119,7 @@ struct Perform {
   std::string leader_hint() const {
     const auto leader = stage.leader();
     return leader ? fmt::format("the leader is {}", to_string(*leader))
-                  : "there is no leader; 'run until leader', or 'timeout' and 'deliver all'";
+                  : "there is no leader; use 'run until leader', or 'timeout' and 'deliver all'";
   }
 
   StatementOutcome operator()(const action::ProposeCommand& a) const {
@@ -131,19 +132,21 @@ struct Perform {
     if (std::holds_alternative<std::monostate>(answer)) {
       if (supported) {
         last_answer.reset();
-        return failed(fmt::format("{} waits for its disk and hears nothing", to_string(server)),
-                      "let some time pass with 'run', or say 'disk ... well'");
+        return failed(
+            fmt::format("{} is blocked on its disk and cannot handle requests", to_string(server)),
+            "advance time with 'run', or repair the disk with 'disk ... well'");
       }
       last_answer = Refused{Refusal::not_supported, std::nullopt};
     }
     const auto* refused = std::get_if<Refused>(&*last_answer);
     if (!refused) return {};
     return {
-        Kind::refused, fmt::format("{} refused: {}", to_string(server), refusal_text(refused->why)),
-        fmt::format("{}if the refusal is the point, let 'expect refused' follow",
-                    refused->leader
-                        ? fmt::format("the leader is {}, it says; ", to_string(*refused->leader))
-                        : "")};
+        Kind::refused,
+        fmt::format("{} rejected the request: {}", to_string(server), refusal_text(refused->why)),
+        fmt::format("{}if this is intended, add 'expect refused' after this line",
+                    refused->leader ? fmt::format("it reports that the leader is {}; ",
+                                                  to_string(*refused->leader))
+                                    : "")};
   }
 
   // The answer may come many messages later; then it is known to the stage.
@@ -157,9 +160,8 @@ struct Perform {
     return refused ? answered(a.server, *refused, true) : StatementOutcome{};
   }
   static StatementOutcome answers_no_reads() {
-    return failed("servers of this node answer only what stands in their logs",
-                  "those of 'node clients' answer reads without an entry; say so at the beginning, "
-                  "or put the read into the log: propose leader \"get x\"");
+    return failed("this node serves reads only through the log",
+                  "use propose leader \"get x\", or start the scenario with 'node clients'");
   }
 
   StatementOutcome operator()(const action::Transfer& a) const {
@@ -171,20 +173,20 @@ struct Perform {
   StatementOutcome operator()(const action::Compact& a) const {
     if (auto outcome = unless_acting(a.server); outcome.kind != Kind::done) return outcome;
     if (!stage.setup().node->makes_snapshots) {
-      return failed("servers of this node make no snapshots",
-                    "those of 'node compaction' do; say so at the beginning");
+      return failed("this node does not take snapshots",
+                    "start the scenario with 'node compaction'");
     }
     const std::string name = to_string(a.server);
     const LogIndex latest = stage.view(a.server).snapshot->last.index;
     if (stage.applied(a.server) <= latest) {
       return failed(
-          fmt::format("{} has executed nothing that is not in its snapshot", name),
-          fmt::format("'expect snapshot {} = {}' holds already", name, to_string(latest)));
+          fmt::format("{} has applied nothing since its last snapshot", name),
+          fmt::format("'expect snapshot {} = {}' already holds", name, to_string(latest)));
     }
     if (stage.make_snapshot(a.server)) return {};
-    return failed(fmt::format("{} cannot make a snapshot now", name),
-                  "it is making one, gives its latest to another server, or is new and does not "
-                  "know the members yet: let some time pass with 'run'");
+    return failed(
+        fmt::format("{} cannot take a snapshot now", name),
+        "it is taking or sending a snapshot, or has no configuration yet; advance time with 'run'");
   }
 
   StatementOutcome operator()(const action::Deliver& a) const { return deliver(stage, a); }
@@ -214,7 +216,7 @@ struct Perform {
   StatementOutcome operator()(const action::RunUntil& a) const {
     const auto done = [&](const Stage& now) { return holds(now, a.condition, last_answer); };
     if (stage.run_until(done, a.within) || stage.violation()) return {};
-    return failed(fmt::format("'{}' did not come about within {}", written(a), time_text(a.within)),
+    return failed(fmt::format("'{}' did not happen within {}", written(a), time_text(a.within)),
                   "found: " + found(stage, a.condition, last_answer));
   }
 
@@ -234,7 +236,7 @@ struct Perform {
   StatementOutcome operator()(const action::Crash& a) const {
     const auto unless_running = [&](ServerId server) -> StatementOutcome {
       if (stage.running(server)) return {};
-      return failed(to_string(server) + " is stopped already", "a crash needs a running server");
+      return failed(to_string(server) + " has already crashed", "a crash needs a running server");
     };
     return to_each(a.servers, unless_running, &Stage::crash);
   }
@@ -254,7 +256,7 @@ struct Perform {
     const auto unless_paused = [&](ServerId server) -> StatementOutcome {
       if (stage.running(server) && stage.paused(server)) return {};
       return failed(to_string(server) + " is not paused",
-                    stage.running(server) ? "" : "it is stopped; 'restart' starts it again");
+                    stage.running(server) ? "" : "it has crashed; use 'restart'");
     };
     return to_each(a.servers, unless_paused, &Stage::resume);
   }
@@ -295,11 +297,11 @@ struct Perform {
 
   StatementOutcome operator()(const action::Join& a) const {
     if (!stage.can_join(a.server)) {
-      return failed(to_string(a.server) + " is here already",
-                    stage.setup().node->make_whole
-                        ? "'crash' it first, and another can take its seat"
-                        : "these servers take whoever has its name for the same one; those of "
-                          "'node compaction' know one from another");
+      return failed(
+          to_string(a.server) + " already exists",
+          stage.setup().node->make_whole
+              ? "'crash' it first, so that a new server can reuse its ID"
+              : "this node cannot reuse a server ID; start the scenario with 'node compaction'");
     }
     stage.join(a.server);
     return {};
@@ -336,9 +338,9 @@ struct Perform {
     Configuration wanted = now;
     make_wanted(wanted);
     if (wanted == now) {
-      return failed(
-          fmt::format("for {} the members are {} already", to_string(*asked), members_text(now)),
-          "there is nothing to change");
+      return failed(fmt::format("the configuration of {} is already {}", to_string(*asked),
+                                members_text(now)),
+                    "there is nothing to change");
     }
     for (const ServerId newcomer : needed - stage.servers()) stage.join(newcomer);
     return answered(*asked, stage.reconfigure(*asked, wanted.voters, wanted.learners),
@@ -363,8 +365,8 @@ struct Perform {
   StatementOutcome operator()(const action::Repeat&) const { return no_block(); }
   StatementOutcome operator()(const action::End&) const { return no_block(); }
   StatementOutcome no_block() const {
-    return failed("one line alone repeats nothing",
-                  "'repeat', the lines to be repeated and 'end' belong together, in one text");
+    return failed("'repeat' and 'end' cannot be entered separately",
+                  "submit 'repeat', the lines to repeat and 'end' together");
   }
 
   // ---- the telling
@@ -380,8 +382,7 @@ struct Perform {
   static std::string more_steps(const Condition& condition) {
     const auto steps = std::get<condition::Linearizable>(condition.of).steps;
     return fmt::format(
-        "let it search for longer: '{}linearizable within {} steps'; or let there be fewer clients "
-        "on a key",
+        "raise the limit with '{}linearizable within {} steps', or use fewer clients per key",
         condition.negated ? "not " : "", 10 * steps.value_or(usual_search_limit));
   }
   StatementOutcome operator()(const action::Expect& a) const {
@@ -411,13 +412,13 @@ StatementOutcome Director::perform(Stage& stage, const Statement& statement) {
 StatementOutcome Director::perform_cast(Stage& stage, const Statement& statement) {
   const ServerSet missing = servers_needed_by(statement.action) - stage.servers();
   if (!missing.empty()) {
-    return failed(fmt::format("there is no {} here", to_string(missing)),
+    return failed(fmt::format("the cluster has no server {}", to_string(missing)),
                   fmt::format("the servers are {}", to_string(stage.servers())));
   }
   if (const auto text = caption_needed_by(statement.action);
       text && !stage.sent().has_mark(*text)) {
     return failed(fmt::format("there is no note {} yet", in_quotes(*text)),
-                  fmt::format("let 'note \"{}\"' stand where the count begins", *text));
+                  fmt::format("add 'note \"{}\"' where the count should begin", *text));
   }
   if (const auto* call = std::get_if<action::Call>(&statement.action)) {
     called_[call->name] = call->server;

@@ -46,10 +46,10 @@ std::expected<ServerId, Miscast> Director::whom(const Stage& stage, const Castin
     if (can_be_meant(stage, server, call)) able.add(server);
   }
   if (able.empty()) {
-    return std::unexpected(Miscast{
-        fmt::format("no server is left that '{}' could mean", call.word),
-        "behind 'restart' it is a stopped one, behind 'resume' a paused one, elsewhere one that "
-        "runs; and none that the line means already"});
+    return std::unexpected(
+        Miscast{fmt::format("no server is available for '{}'", call.word),
+                "'restart' needs a crashed server, 'resume' a paused one, and other statements a "
+                "running one that the line does not already name"});
   }
   auto chosen = able.begin();
   for (auto skipped = chance(stage).between(0, able.size() - 1); skipped > 0; --skipped) ++chosen;

@@ -48,7 +48,7 @@ std::string file_words_text(const action::ChangeDisk& disk) {
 StatementOutcome perform_file_words(const action::ChangeDisk& disk, ServerId server, Stage& stage) {
   const std::string name = to_string(server);
   if (disk.file_fault && stage.running(server)) {
-    return failed(name + " is running, and only a stopped server can lose files",
+    return failed(name + " is running, and only a crashed server can lose files",
                   fmt::format("'crash {}' first", name));
   }
   if (disk.backs_up) stage.back_up_disk(server);

@@ -26,10 +26,10 @@ StatementOutcome one(Stage& stage, const auto& said, bool even_held, std::string
   const std::size_t fitting = stage.in_flight(said.filter, even_held).size();
   if (fitting == 0) return some(stage, said.filter, 0, verb);
   const std::string which = filter_text(said.filter);
-  return failed(
-      fmt::format("there is no {} message{}{} to {}: {} {}", ordinal_text(*said.which),
-                  which.empty() ? "" : " ", which, verb, fitting, fitting == 1 ? "fits" : "fit"),
-      in_flight_text(stage));
+  return failed(fmt::format("there is no {} message{}{} to {}: {} {}", ordinal_text(*said.which),
+                            which.empty() ? "" : " ", which, verb, fitting,
+                            fitting == 1 ? "matches" : "match"),
+                in_flight_text(stage));
 }
 
 }  // namespace
@@ -64,9 +64,9 @@ StatementOutcome release(Stage& stage, const action::Release& said) {
   const auto id = stage.find_message(said.filter, *said.which, true);
   if (!id) return one(stage, said, true, "release", &Stage::release_one);
   if (stage.release_one(*id)) return {};
-  return failed("this message is not held by itself",
-                "only 'hold' with an ordinal holds one message; what else is held goes on after "
-                "'release' with the words of its 'hold', or 'release' alone");
+  return failed("this message is not held individually",
+                "only 'hold' with an ordinal holds a single message; otherwise use 'release' with "
+                "the same filter as the 'hold', or with no filter");
 }
 
 }  // namespace raft

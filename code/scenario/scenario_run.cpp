@@ -58,10 +58,10 @@ void ScenarioRun::face_violation(const Statement& statement) {
   while (at_ < all.size() && !expects_violation(all[at_])) ++at_;
   if (at_ < all.size()) return;
   const Violation& violation = *stage().violation();
-  std::string message = violation.invariant + " is broken:";
+  std::string message = violation.invariant + " is violated:";
   for (const std::string& fact : violation.facts) message += " " + fact;
   fail(statement, std::move(message),
-       fmt::format("if this is the point, let 'expect violation \"{}\"' follow",
+       fmt::format("if this is intended, add 'expect violation \"{}\"' after this line",
                    violation.invariant));
 }
 

@@ -63,7 +63,7 @@ std::vector<std::string> shortest_schedule(const ScenarioRun& run) {
 bool broke(const ScenarioRun& run) {
   return run.stage().violation() && !run.passed() &&
          run.failures().back().message.starts_with(run.stage().violation()->invariant +
-                                                   " is broken");
+                                                   " is violated");
 }
 
 std::string why_it_broke(const ScenarioRun& run, ReportContext context) {

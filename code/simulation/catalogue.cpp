@@ -58,7 +58,7 @@ std::expected<const NodeType*, std::string> find_node_variant(
   for (const std::string& rule : without) {
     if (std::ranges::count(rules, rule) > 0) continue;
     return std::unexpected("node '" + std::string(name) + "' has no rule '" + rule +
-                           "' to leave out; " +
+                           "' to disable; " +
                            (rules.empty() ? "it has none" : advice(rule, rules)));
   }
   // A variant lists its rules in the node's order, each once.

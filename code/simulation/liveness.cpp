@@ -177,13 +177,14 @@ Liveness::Verdict Liveness::deposed(const Stage& stage, const Reign& reign) cons
   const std::string leader = to_string(reign.leader);
   const ServerSet members = stage.view(reign.leader).members.everyone().without(reign.leader);
   const std::string company =
-      members.empty() ? "the only member"
-                      : "in touch with " + to_string(hearers(stage, reign.leader) & members);
+      members.empty() ? "as the only member"
+                      : "connected to " + to_string(hearers(stage, reign.leader) & members);
   const std::string term = to_string(stage.view(reign.leader).term_and_vote.current_term);
-  std::string end = leader + " does not lead any more, and is in term " + term + " now";
-  if (reign.challenger) end += ": " + to_string(*reign.challenger) + " has asked for a later one";
+  std::string end = leader + " is no longer the leader, and its term is " + term;
+  if (reign.challenger)
+    end += ": " + to_string(*reign.challenger) + " started an election in a higher term";
   return unmet(LivenessDemand::steady_leadership, reign.challenger.value_or(reign.leader),
-               {leader + " had led term " + to_string(reign.term) + " for " +
+               {leader + " had been the leader of term " + to_string(reign.term) + " for " +
                     text_of(now_ - reign.since) + ", " + company + ".",
                 end + "."});
 }
@@ -253,11 +254,11 @@ Liveness::Verdict Liveness::look_at_progress(const Stage& stage) {
 
 Liveness::Verdict Liveness::nobody_leads(ServerSet majority) const {
   if (!demanded_.contains(LivenessDemand::leader_in_time)) return {};
-  return unmet(LivenessDemand::leader_in_time, {},
-               {to_string(majority) + " are a majority, and have been in touch for " +
-                    text_of(now_ - went_on_) + ".",
-                "In all that time, " + std::to_string(patience) +
-                    " election timeouts, they have had no leader that could do its work."});
+  return unmet(
+      LivenessDemand::leader_in_time, {},
+      {to_string(majority) + " form a majority and have been connected for " +
+           text_of(now_ - went_on_) + ".",
+       "They have had no working leader for " + std::to_string(patience) + " election timeouts."});
 }
 
 Liveness::Verdict Liveness::leader_is_stuck(const Stage& stage, ServerId leader,
@@ -268,14 +269,15 @@ Liveness::Verdict Liveness::leader_is_stuck(const Stage& stage, ServerId leader,
   for (const ServerId other : majority.without(leader)) {
     if (!stage.reaches(other, leader, Contacts::soon(stage))) unheard.add(other);
   }
-  std::string why = "A majority could answer " + name + ", and yet its log is not committed";
-  if (!unheard.empty()) why = name + " does not hear " + to_string(unheard);
+  std::string why = "A majority can reach " + name + ", but its log is still not committed";
+  if (!unheard.empty()) why = name + " receives no messages from " + to_string(unheard);
   if (stage.disk_model(leader).stuck) why = "The disk of " + name + " is stuck";
   return unmet(
       LivenessDemand::progress, leader,
-      {name + " leads, and has committed nothing for " + text_of(now_ - went_on_) + ".", why + ".",
-       to_string(majority) + " are a majority, in touch all that time, and could go on "
-                             "without it."});
+      {name + " is the leader and has committed nothing for " + text_of(now_ - went_on_) + ".",
+       why + ".",
+       to_string(majority) +
+           " form a majority, were connected throughout, and could make progress without it."});
 }
 
 // ---- Bounded Memory
@@ -297,8 +299,8 @@ Liveness::Verdict Liveness::look_at_memory_of(const Stage& stage, ServerId leade
   const auto too_much = [&](std::uint64_t entries, const std::string& where, std::uint64_t most) {
     return unmet(LivenessDemand::bounded_memory, leader,
                  {to_string(leader) + " has " + std::to_string(entries) + " entries " + where + ".",
-                  "With its limits it may have " + std::to_string(most) +
-                      ", and must refuse what is more, or wait."});
+                  "Its limits allow " + std::to_string(most) +
+                      "; beyond that, it must reject commands or wait."});
   };
   const std::uint64_t waiting = view.log->last_index().value - committed_in(stage, view).value;
   const std::uint64_t most_waiting = 2 * setup.limits.entries_uncommitted;
@@ -308,7 +310,7 @@ Liveness::Verdict Liveness::look_at_memory_of(const Stage& stage, ServerId leade
   for (const Progress& one : *view.followers) {
     const std::uint64_t under_way = one.next_index().previous().value - one.match_index().value;
     if (one.probing() || under_way <= most) continue;
-    return too_much(under_way, "under way to " + to_string(one.server()), most);
+    return too_much(under_way, "in flight to " + to_string(one.server()), most);
   }
   return {};
 }

@@ -11,26 +11,26 @@ namespace {
 constexpr std::array<const char*, 4> all_names = {"Leader in Time", "Steady Leadership", "Progress",
                                                   "Bounded Memory"};
 
-// What the paper says, and where.
+// Each property's statement, and its source.
 constexpr std::array<const char*, 4> clauses = {
-    "Raft elects a leader, and keeps it, while messages travel much faster than servers "
-    "time out (paper 5.6).",
-    "A server that hears from its leader heeds no request for a vote (paper 6; dissertation "
-    "4.2.3), and nobody takes a new term before a majority would vote for it (dissertation 9.6).",
-    "A leader steps down when an election timeout has passed in which it did not hear from a "
-    "majority (dissertation 6.2).",
+    "Raft elects and keeps a leader as long as the message delay is much shorter than the election "
+    "timeout (paper 5.6).",
+    "A server that is in contact with its leader ignores vote requests (paper 6; dissertation "
+    "4.2.3). A server increments its term only if a majority would vote for it (dissertation 9.6).",
+    "A leader steps down if a majority has not responded to it for an election timeout "
+    "(dissertation 6.2).",
     ""};
 
-// What to look for in the node that one is writing.
+// What to check in an implementation that violates the property.
 constexpr std::array<const char*, 4> likely_mistakes = {
-    "Does a server that cannot win keep others from standing for election? Does a server go on "
-    "believing in a leader that is gone? Does it learn of a later term from whoever refuses it?",
-    "Does a server take a new term before it knows that it could win? Does a voter that hears its "
-    "leader follow whoever names a later term?",
-    "Does a leader notice that nobody answers it, or that its own disk does not? Does it send "
-    "again what was lost?",
-    "Does a leader refuse commands when too many of them wait? Does it stop sending to a follower "
-    "that confirms nothing?"};
+    "Can a server that cannot win keep others from starting an election? Does a server keep "
+    "following a leader that is gone? Does it adopt the higher term in a rejection?",
+    "Does a server increment its term before it knows that it could win? Does a voter that is in "
+    "contact with its leader adopt the higher term of a vote request?",
+    "Does a leader notice when its followers or its own disk stop responding? Does it resend lost "
+    "entries?",
+    "Does a leader reject commands when too many are uncommitted? Does it stop sending entries to "
+    "a follower that acknowledges none?"};
 
 constexpr PromiseTexts<LivenessDemand, 4> texts{all_names, clauses, likely_mistakes};
 

@@ -1,0 +1,98 @@
+#include "rendering/terminal_legend.h"
+
+#include <string_view>
+#include <utility>
+#include <variant>
+
+#include "rendering/words.h"
+#include "text/readable.h"
+
+namespace raft {
+
+void TerminalLegend::add(Item item, std::string text) { items_.try_emplace(item, std::move(text)); }
+
+std::string TerminalLegend::add_line(const Look& server) {
+  const auto line = [this](Item item, const std::string& symbol, const char* meaning) {
+    add(item, symbol + " " + meaning);
+    return symbol;
+  };
+  if (!server.up) {
+    add(Item::crashed, "no line = crashed");
+    return " ";
+  }
+  if (server.paused) return line(Item::paused, "╎", "paused");
+  if (server.role == RoleName::candidate) return line(Item::candidate, "┊", "candidate");
+  if (server.role == RoleName::follower) return line(Item::follower, "│", "follower");
+  // Chapter 1's servers have no terms, and several of them may accept writes.
+  return line(Item::leader, "┃", server.term == Term{} ? "accepts writes" : "leader");
+}
+
+std::string TerminalLegend::add_marker() {
+  add(Item::marker, "◂ the acting server");
+  return "◂";
+}
+
+void TerminalLegend::add_note(const Note& note) {
+  if (note.kind == NoteKind::departure) add(Item::sent, "→ sent to");
+  if (note.kind == NoteKind::arrival) add(Item::received, "← received from");
+  if (note.kind == NoteKind::loss) add(Item::lost, "✗ not received from");
+
+  const auto* appended = std::get_if<trace::Appended>(&note.event->what);
+  if (appended && appended->entries.size() == 1) add_entry(appended->entries.front());
+  if (const auto* changed = std::get_if<trace::MembersChanged>(&note.event->what)) {
+    if (changed->members.joint()) add(Item::joint, "config A and B = joint configuration");
+    if (!changed->members.learners.empty()) add(Item::learners, "+ precedes the learners");
+  }
+
+  constexpr std::string_view digits = "0123456789";
+  const std::size_t sign = note.text.find(" #");
+  if (sign == std::string::npos) return;
+  const std::string rest = note.text.substr(sign + 2);
+  const std::string number = rest.substr(0, rest.find_first_not_of(digits));
+  if (!number.empty()) add(Item::index, "#" + number + " = log index " + number);
+}
+
+void TerminalLegend::add_entry(const Entry& entry) {
+  if (entry.term == Term{}) return;  // written as the bare command
+  const std::string term = to_string(entry.term);
+  if (entry.kind == EntryKind::no_op) {
+    add(Item::no_op, term + ":- = a no-op of term " + term);
+  } else if (entry.kind == EntryKind::command) {
+    add(Item::command, shortened(entry_text(entry), 16) + " = a command of term " + term);
+  } else {
+    add(Item::configuration, term + ":{…} = a configuration of term " + term);
+    const auto members = decode_configuration(entry.command);
+    if (members && members->joint()) add(Item::joint_entry, "{new | old} = joint configuration");
+    if (members && !members->learners.empty()) add(Item::learners, "+ precedes the learners");
+  }
+}
+
+void TerminalLegend::add_log_entry(const Entry& entry, bool committed) {
+  add_entry(entry);
+  if (committed) {
+    add(Item::committed, entry.term == Term{} ? "[ ] applied" : "[ ] committed");
+  } else {
+    add(Item::uncommitted, "( ) not known to be committed");
+  }
+}
+
+void TerminalLegend::add_compacted(LogIndex start) {
+  add(Item::compacted, up_to(start) + " = compacted up to index " + to_string(start));
+}
+
+std::vector<std::string> TerminalLegend::lines(std::size_t width) const {
+  const std::string title = "Legend: ", gap = "   ";
+  std::vector<std::string> rows;
+  for (const auto& [item, text] : items_) {
+    if (!rows.empty() && length_of(rows.back() + gap + text) <= width) {
+      rows.back() += gap + text;
+      continue;
+    }
+    for (const std::string& part : wrapped(text, width - title.size())) {
+      rows.push_back((rows.empty() ? title : std::string(title.size(), ' ')) + part);
+    }
+  }
+  return rows;
+}
+
+}  // namespace raft
