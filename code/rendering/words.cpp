@@ -160,7 +160,7 @@ std::string role_changed_text(const trace::RoleChanged& e, bool is_leader) {
   if (e.role == RoleName::candidate) return "starts an election in " + of_term(e.term);
   // Chapter 1's servers know no terms, and there may be many that take writes.
   if (e.role == RoleName::leader)
-    return e.term == Term{} ? "accepts writes" : "becomes leader of " + of_term(e.term);
+    return e.term == Term{} ? "accepts writes" : "leads " + of_term(e.term);
   if (e.leader && !is_leader) {
     return "follows " + to_string(*e.leader) + (e.term == Term{} ? "" : " in " + of_term(e.term));
   }
