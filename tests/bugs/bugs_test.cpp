@@ -36,7 +36,7 @@ std::string what_went_wrong(const ScenarioRun& run) {
   for (const Diagnostic& failure : run.failures()) {
     const auto& violation = run.stage().violation();
     const bool broke =
-        violation && failure.message.starts_with(violation->invariant + " is broken");
+        violation && failure.message.starts_with(violation->invariant + " is violated");
     text += (text.empty() ? "" : "; ") + (broke ? violation->invariant : failure.source);
   }
   return text.empty() ? "nothing" : text;

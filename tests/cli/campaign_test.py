@@ -77,7 +77,7 @@ class Campaign(unittest.TestCase):
         self.assertIn("Seed 1 has failed.\n\n  expected: leader; found: ", done.stdout)
         self.assertIn("\nTo see it again:\n  raft run campaign-1.raft --bug refuses-equal-logs\n",
                       done.stdout)
-        self.assertNotIn("What the paper says", done.stdout)
+        self.assertNotIn("The property:", done.stdout)
         again = self.raft("run", "campaign-1.raft", "--bug", "refuses-equal-logs", "--quiet")
         self.assertEqual(again.returncode, 1)
 

@@ -113,14 +113,14 @@ class Program(unittest.TestCase):
         self.assertEqual(self.raft("run", "kill.raft").returncode, 0)
         done = self.raft("run", "kill.raft", "-q", "--without", "ElectionRestriction")
         self.assertEqual(done.returncode, 1)
-        for part in ("Leader Completeness is broken", "What the paper says", "The shortest way",
+        for part in ("Leader Completeness is broken", "The property:", "Shortest failing scenario",
                      "raft run kill.raft --node safety --without ElectionRestriction"):
             self.assertIn(part, done.stdout)
 
     def test_the_command_in_the_report_shows_it_again(self):
         self.write("kill.raft", KILL)
         first = self.raft("run", "kill.raft", "-q", "--without", "ElectionRestriction")
-        command = re.search(r"To see it again:\n  raft (.*)\n", first.stdout).group(1)
+        command = re.search(r"To reproduce:\n  raft (.*)\n", first.stdout).group(1)
         self.assertEqual(self.raft(*command.split(), "-q").stdout, first.stdout)
 
     def test_the_shortest_schedule_breaks_it_too(self):
@@ -202,9 +202,9 @@ class Program(unittest.TestCase):
         done = self.raft("run", "other.raft", "-q")
         self.assertEqual(done.returncode, 1)
         self.assertIn("FAILED  other.raft  1 failure\n", done.stdout)
-        self.assertIn('expected: violation "Election Safety"; found: Vote Stability is broken',
+        self.assertIn('expected: violation "Election Safety"; found: Vote Stability is violated',
                       done.stdout)
-        self.assertNotIn("What the paper says", done.stdout)
+        self.assertNotIn("The property:", done.stdout)
 
     def test_the_command_in_the_report_is_as_short_as_it_can_be(self):
         done = self.raft("run", self.write("own.raft", BROKEN_VOTE), "-q")
@@ -346,15 +346,16 @@ class Program(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
         self.assertEqual(done.stdout, "FAILED  other.raft  2 statements could not be performed\n\n"
                                       "2 statements could not be performed:\n"
-                                      "  line 4: propose S2 x=1: S2 refused: not leader\n"
-                                      "  line 6: crash S2: S2 is stopped already\n")
+                                      "  line 4: propose S2 x=1: S2 rejected the request: "
+                                      "not leader\n"
+                                      "  line 6: crash S2: S2 has already crashed\n")
 
     def test_what_another_node_does_not_bring_about_is_a_failure(self):
         self.write("late.raft", "servers 3\nrun until leader S1 within 10ms\nrun 10ms\n")
         done = self.raft("run", "late.raft", "-q", "--node", "raft")
         self.assertEqual(done.returncode, 1)
         self.assertIn("FAILED  late.raft  1 failure\n", done.stdout)
-        self.assertIn("did not come about within 10ms", done.stdout)
+        self.assertIn("did not happen within 10ms", done.stdout)
 
     def test_of_a_long_run_the_milestones_are_shown_unless_more_is_asked_for(self):
         self.write("long.raft", "servers 5\nclients 3\nrun 2s\n")
@@ -409,7 +410,7 @@ class Program(unittest.TestCase):
         page = self.read("t.html").decode()
         self.assertTrue(page.startswith("<!DOCTYPE html>"))
         self.assertNotRegex(page, r"(src|href)\s*=|@import|url\(|\{\{\w+\}\}")
-        self.assertIn("S1 stands for election in term 1\n", page)
+        self.assertIn("S1 starts an election in term 1\n", page)
         trace = page.split('id="trace">')[1].split("</script>")[0]
         self.assertLess(len(page) - len(trace), 180_000)  # 54,000 of them are two fonts
 
@@ -670,18 +671,18 @@ class Program(unittest.TestCase):
     def test_a_person_gets_a_prompt_completion_and_history(self):
         said = self.converse([b"timeo\tS1\r", b"deliv\t\r", b"\x1b[A\r", b"\x04"])
         self.assertIn("raft> ", said)
-        self.assertIn("stands for election", said)
+        self.assertIn("starts an election", said)
         self.assertIn("leads term 1", said)
 
     def test_an_interrupt_throws_away_the_line_only(self):
         said = self.converse([b"nonsense", b"\x03", b"timeout S2\r", b"quit\r"])
         self.assertRegex(said, r"(?s)nonsense.*raft> timeout S2")
-        self.assertIn("stands for election", said)
+        self.assertIn("starts an election", said)
         self.assertNotIn("no verb", said)
 
     def test_an_empty_line_is_not_called_back(self):
         said = self.converse([b"timeout S2\r", b"\r", b"\x1b[A\r", b"quit\r"])
-        self.assertEqual(said.count("stands for election"), 2)
+        self.assertEqual(said.count("starts an election"), 2)
 
     def test_a_person_whose_output_goes_to_a_file_still_sees_the_prompt(self):
         leader, follower = pty.openpty()
@@ -695,8 +696,8 @@ class Program(unittest.TestCase):
         running.wait(timeout=60)
         os.close(leader)
         self.assertIn("raft> ", said)
-        self.assertNotIn("stands for election", said)
-        self.assertIn(b"stands for election", self.read("out"))
+        self.assertNotIn("starts an election", said)
+        self.assertIn(b"starts an election", self.read("out"))
 
     # ---- how a run is shown
 
@@ -708,7 +709,7 @@ class Program(unittest.TestCase):
 
     def test_a_transcript_is_made_of_sentences(self):
         scenario = os.path.join(SOURCE, "diagrams/02-election/first-leader.raft")
-        self.assertIn("S1  stands for election in term 1\n",
+        self.assertIn("S1  starts an election in term 1\n",
                       self.raft("run", scenario, "--transcript").stdout)
 
     def test_a_recorded_run_is_shown_like_the_run(self):
@@ -870,7 +871,7 @@ class Program(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
         self.assertIn(b"node raft  # with the bug vote-not-saved\n",
                       self.read("found.raft"))
-        command = re.search(r"To see it again:\n  raft (.*)\n", done.stdout).group(1)
+        command = re.search(r"To reproduce:\n  raft (.*)\n", done.stdout).group(1)
         self.assertEqual(command, "run found.raft --bug vote-not-saved")
         self.assertEqual(self.raft(*command.split(), "-q").returncode, 0)
         self.assertEqual(self.raft("run", "found.raft", "-q").returncode, 1)

@@ -31,11 +31,11 @@ std::string after(const Stage& stage, std::size_t seen, Detail detail = Detail::
 TEST(RunTable, TheSecondInstalmentBeginsWhereTheFirstEnded) {
   Stage s = stage();
   s.time_out(S1);
-  EXPECT_THAT(after(s, 0), HasSubstr("stands, term 1"));
+  EXPECT_THAT(after(s, 0), HasSubstr("candidate, term 1"));
   const std::size_t seen = s.trace().events.size();
   s.deliver();
-  EXPECT_THAT(after(s, seen),
-              AllOf(HasSubstr("S3"), HasSubstr("votes for S1"), Not(HasSubstr("stands, term 1"))));
+  EXPECT_THAT(after(s, seen), AllOf(HasSubstr("S3"), HasSubstr("votes for S1"),
+                                    Not(HasSubstr("candidate, term 1"))));
 }
 
 TEST(RunTable, ANewcomerDoesNotBringTheOldStoryBack) {
@@ -45,15 +45,15 @@ TEST(RunTable, ANewcomerDoesNotBringTheOldStoryBack) {
   const std::size_t seen = s.trace().events.size();
   s.join(S4);
   s.crash(S1);
-  EXPECT_THAT(after(s, seen), AllOf(HasSubstr("S4"), HasSubstr("CRASH"), Not(HasSubstr("stands")),
-                                    Not(HasSubstr("votes for S1"))));
+  EXPECT_THAT(after(s, seen), AllOf(HasSubstr("S4"), HasSubstr("CRASH"),
+                                    Not(HasSubstr("candidate")), Not(HasSubstr("votes for S1"))));
 }
 
 TEST(RunTable, ANewcomerIsInTheFirstInstalmentToo) {
   Stage s = stage();
   s.join(S4);
   s.time_out(S1);
-  EXPECT_THAT(after(s, 0), AllOf(HasSubstr("S4"), HasSubstr("stands term 1")));
+  EXPECT_THAT(after(s, 0), AllOf(HasSubstr("S4"), HasSubstr("candidate, term 1")));
 }
 
 TEST(RunTable, WhereNothingHasHappenedOnlyTheServersAreNamed) {

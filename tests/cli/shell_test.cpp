@@ -39,9 +39,9 @@ std::string type(Shell& session, std::initializer_list<const char*> lines) {
 
 TEST(Shell, TellsWhatALineHasCaused) {
   Shell s = session();
-  EXPECT_THAT(type(s, {"timeout S1"}), HasSubstr("stands for election in term 1"));
+  EXPECT_THAT(type(s, {"timeout S1"}), HasSubstr("starts an election in term 1"));
   EXPECT_THAT(type(s, {"deliver S1->S2"}),
-              AllOf(HasSubstr("votes for S1"), Not(HasSubstr("stands for election"))));
+              AllOf(HasSubstr("votes for S1"), Not(HasSubstr("starts an election"))));
 }
 
 TEST(Shell, SaysSoWhenNothingHappens) {
@@ -152,8 +152,8 @@ TEST(Shell, WhatItWritesIsAScenarioThatRunsAgain) {
 
 TEST(Shell, WhatIsTriedAndFailsIsToldAndIsNoFailure) {
   Shell s = session();
-  EXPECT_THAT(type(s, {"crash S2", "try crash S2"}), HasSubstr("S2 is stopped already"));
-  EXPECT_THAT(type(s, {"try propose S1 x=1"}), HasSubstr("S1 refused: not leader"));
+  EXPECT_THAT(type(s, {"crash S2", "try crash S2"}), HasSubstr("S2 has already crashed"));
+  EXPECT_THAT(type(s, {"try propose S1 x=1"}), HasSubstr("S1 rejected the request: not leader"));
   EXPECT_THAT(type(s, {"try run until leader within 1ms"}), HasSubstr("did not come about"));
   EXPECT_TRUE(s.passed());
   EXPECT_THAT(s.scenario(), HasSubstr("\ntry crash S2\ntry propose S1 x=1\ntry run until"));
@@ -211,7 +211,7 @@ TEST(Shell, ABrokenInvariantEndsTheRunAndIsExplained) {
   type(s, {"timeout S1", "deliver all", "hold ->S3", "propose S1 x=1", "deliver all", "crash S1",
            "release", "timeout S3", "deliver"});
   EXPECT_THAT(type(s, {"deliver"}),
-              AllOf(HasSubstr("Leader Completeness"), HasSubstr("What the paper says")));
+              AllOf(HasSubstr("Leader Completeness"), HasSubstr("The property:")));
   EXPECT_FALSE(s.passed());
   EXPECT_EQ(s.enter("run 1s").kind, ShellReply::Kind::bad);
   EXPECT_TRUE(run_scenario(*parse_scenario(s.scenario(), "saved")).passed());
@@ -253,7 +253,7 @@ TEST(Shell, WhatCannotBeWrittenIsABadLineAndTheSessionGoesOn) {
   const ShellReply reply = s.enter("trace a.png");
   EXPECT_EQ(reply.kind, ShellReply::Kind::bad);
   EXPECT_THAT(reply.text, HasSubstr("end the name with .html, .svg, .jsonl or .txt"));
-  EXPECT_THAT(type(s, {"timeout S1"}), HasSubstr("stands for election"));
+  EXPECT_THAT(type(s, {"timeout S1"}), HasSubstr("starts an election"));
 }
 
 TEST(Shell, ShowsServersAndFlights) {

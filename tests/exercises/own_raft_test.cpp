@@ -123,8 +123,8 @@ const Level& level(unsigned number) { return levels().at(number - 1); }
 TEST(AFailure, is_a_report_that_names_rule_and_mistake) {
   const auto verdict = verdict_on(level(11), node_of<Forgetful>());
   ASSERT_TRUE(verdict.failure);
-  EXPECT_THAT(verdict.failure->report, testing::HasSubstr("is broken, by a step of S"));
-  EXPECT_THAT(verdict.failure->report, testing::HasSubstr("What to look for:"));
+  EXPECT_THAT(verdict.failure->report, testing::HasSubstr("is violated by a step of S"));
+  EXPECT_THAT(verdict.failure->report, testing::HasSubstr("What to check:"));
 }
 
 TEST(AFailure, is_a_scenario_that_shows_it_again) {
@@ -187,7 +187,7 @@ TEST(TheBattery, finds_that_old_entries_are_counted_also_if_a_no_op_follows) {
   ASSERT_NE(counts, all_bugs().end());
   const auto verdict = verdict_on_scenario(12, "03-one-entry-a-message.raft", counts->node);
   ASSERT_TRUE(verdict.failure);
-  EXPECT_THAT(verdict.failure->report, testing::HasSubstr("Leader Completeness is broken"));
+  EXPECT_THAT(verdict.failure->report, testing::HasSubstr("Leader Completeness is violated"));
 }
 
 // ---- snapshots

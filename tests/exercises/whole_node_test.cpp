@@ -30,7 +30,7 @@ TEST(TheWholeNode, that_is_content_with_half_of_the_votes_is_in_trouble) {
                                              [](ServerSet granted, ServerSet voters) {
                                                return 2 * granted.size() >= voters.size() - 1;
                                              }}),
-              HasSubstr("is broken"));
+              HasSubstr("is violated"));
 }
 
 TEST(TheWholeNode, that_keeps_its_vote_in_a_later_term_is_in_trouble) {

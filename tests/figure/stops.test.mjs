@@ -19,7 +19,7 @@ test('each step on tells something else, until the end', () => {
     n = next;
     told.push(stops.words(n));
   }
-  assert.equal(told[0], 'S1 stands for election in term 1');
+  assert.equal(told[0], 'S1 starts an election in term 1');
   assert.equal(told[1], 'S2 votes for S1 in term 1');
   assert.ok(told.includes('S1 leads term 1'));
 });

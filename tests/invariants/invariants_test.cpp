@@ -144,10 +144,10 @@ TEST(LeaderAppendOnly, IsBrokenByALeaderThatRemovesAnEntry) {
   servers.appends(S1, {entry(2, "x=1"), entry(2, "y=2")});
   servers.truncates(S1, 2);
   ASSERT_EQ(servers.broken(), "Leader Append-Only");
-  EXPECT_THAT(servers.violation->facts,
-              ElementsAre("S1 is the leader of term 2.",
-                          "S1 removed its log from index 2 on, where it had \"y=2\" (entry 2 of "
-                          "term 2)."));
+  EXPECT_THAT(
+      servers.violation->facts,
+      ElementsAre("S1 is the leader of term 2.",
+                  "S1 truncated its log from index 2, deleting \"y=2\" (index 2, term 2)."));
 }
 
 TEST(LeaderAppendOnly, IsBrokenByALeaderThatReplacesAnEntryAndSaysNothing) {
@@ -203,8 +203,8 @@ TEST(LogMatching, IsBrokenByTwoContentsOfOneEntry) {
   servers.appends(S2, {entry(1, "a"), entry(2, "x=2")});
   ASSERT_EQ(servers.broken(), "Log Matching");
   EXPECT_THAT(servers.violation->facts,
-              ElementsAre("S1's log got \"x=1\" (entry 2 of term 2).",
-                          "S2's log got \"x=2\", also as entry 2 of term 2."));
+              ElementsAre("S1 appended \"x=1\" (index 2, term 2).",
+                          "S2 appended \"x=2\" with the same index and term."));
 }
 
 TEST(LogMatching, IsBrokenByOneEntryAfterTwoDifferentOnes) {
@@ -212,7 +212,7 @@ TEST(LogMatching, IsBrokenByOneEntryAfterTwoDifferentOnes) {
   servers.appends(S1, {entry(1, "a"), entry(3, "x=1")});
   servers.appends(S2, {entry(2, "b"), entry(3, "x=1")});
   ASSERT_EQ(servers.broken(), "Log Matching");
-  EXPECT_THAT(servers.violation->facts[1], HasSubstr("after \"b\" (entry 1 of term 2)."));
+  EXPECT_THAT(servers.violation->facts[1], HasSubstr("after \"b\" (index 1, term 2)."));
 }
 
 TEST(LogMatching, IsBrokenByADiskThatRestoresAnotherEntry) {
@@ -242,7 +242,7 @@ TEST(LeaderCompleteness, IsBrokenByALeaderWithoutACommittedEntry) {
   servers.leads(S3, 3);
   ASSERT_EQ(servers.broken(), "Leader Completeness");
   EXPECT_THAT(servers.violation->facts,
-              ElementsAre("S1 committed \"y=1\" (entry 2 of term 2) in term 2.",
+              ElementsAre("S1 committed \"y=1\" (index 2, term 2) in term 2.",
                           "S3 became leader of term 3 without it: its log ended at index 1."));
 }
 
@@ -254,7 +254,7 @@ TEST(LeaderCompleteness, IsBrokenByALeaderWithAnotherEntryInItsPlace) {
   servers.appends(S3, {entry(3, "y=1")});
   servers.leads(S3, 5);
   ASSERT_EQ(servers.broken(), "Leader Completeness");
-  EXPECT_THAT(servers.violation->facts[1], HasSubstr("it had \"y=1\" (entry 1 of term 3) there"));
+  EXPECT_THAT(servers.violation->facts[1], HasSubstr("it had \"y=1\" (index 1, term 3) there"));
 }
 
 TEST(LeaderCompleteness, IsBrokenByACommitThatALaterLeaderDoesNotHold) {
@@ -314,8 +314,8 @@ TEST(StateMachineSafety, IsBrokenByTwoEntriesCommittedAtOneIndex) {
   servers.commits(S2, 1);
   ASSERT_EQ(servers.broken(), "State Machine Safety");
   EXPECT_THAT(servers.violation->facts,
-              ElementsAre("S1 committed \"x=1\" (entry 1 of term 4) in term 4.",
-                          "S2 committed \"x=2\" (entry 1 of term 3) in term 4, and applies that."));
+              ElementsAre("S1 committed \"x=1\" (index 1, term 4) in term 4.",
+                          "S2 committed \"x=2\" (index 1, term 3) in term 4, and will apply it."));
 }
 
 TEST(StateMachineSafety, RemembersWhatWasCommittedBeforeACrash) {
@@ -343,8 +343,8 @@ TEST(StateMachineSafety, IsTheOneThatServersWithoutTermsBreak) {
   servers.commits(S1, 1);
   ASSERT_EQ(servers.broken(), "State Machine Safety");
   EXPECT_THAT(servers.violation->facts,
-              ElementsAre("S2 committed \"x=2\" (entry 1).",
-                          "S1 committed \"x=1\" (entry 1), and applies that."));
+              ElementsAre("S2 committed \"x=2\" (index 1).",
+                          "S1 committed \"x=1\" (index 1), and will apply it."));
 }
 
 TEST(TermMonotonicity, IsBrokenByATermThatFalls) {
@@ -353,7 +353,7 @@ TEST(TermMonotonicity, IsBrokenByATermThatFalls) {
   servers.follows(S1, 4);
   ASSERT_EQ(servers.broken(), "Term Monotonicity");
   EXPECT_THAT(servers.violation->facts,
-              ElementsAre("S1 was in term 5.", "S1 is in term 4 now, and it did not restart."));
+              ElementsAre("S1 was in term 5.", "S1's term fell to 4 without a restart."));
 }
 
 TEST(TermMonotonicity, ForgivesARestart) {
@@ -470,8 +470,8 @@ TEST(Facts, ShowEveryKindOfEntryInWords) {
     copy.truncates(S1, index);
     return copy.violation ? copy.violation->facts[1] : std::string();
   };
-  EXPECT_THAT(fact_about(1), HasSubstr("had a no-op (entry 1 of term 1)"));
-  EXPECT_THAT(fact_about(2), HasSubstr("had the members S1 S2 (entry 2 of term 1)"));
+  EXPECT_THAT(fact_about(1), HasSubstr("deleting a no-op (index 1, term 1)"));
+  EXPECT_THAT(fact_about(2), HasSubstr("deleting the configuration S1 S2 (index 2, term 1)"));
   EXPECT_THAT(fact_about(3), HasSubstr("\"\\x01\\xff" + std::string(31, 'z') + "…\""));
 }
 

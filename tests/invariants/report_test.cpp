@@ -40,37 +40,47 @@ std::vector<std::string> lines_of(const std::string& text) {
 
 TEST(Report, SaysAllThatIsNeededToUnderstandAndToSeeItAgain) {
   EXPECT_EQ(violation_report(two_leaders(), forgetful_run()),
-            R"(Election Safety is broken, by a step of S3
+            R"(Election Safety is violated by a step of S3
 
   S1 became leader of term 4.
   S3 became leader of term 4, too.
 
-The rule that this node lacks, Durability:
-  A vote, a term and an entry are saved before the message leaves that depends
-  on them.
+Disabled rule (Durability):
+  A server persists its term, vote and log before it sends a message that
+  depends on them.
 
-What the paper says:
+The property:
   At most one leader can be elected in a given term (paper 5.2, Figure 3).
 
-What to look for:
+What to check:
   Is the vote on disk before the reply leaves?
 
-The shortest way there that was found:
+Shortest failing scenario found:
   1  servers 3
   2  timeout S1
   3  crash S2
 
 Trace: forgotten-vote.trace.jsonl
 
-To see it again:
+To reproduce:
   raft run forgotten-vote --node safety --without Durability --seed 7
 )");
+}
+
+TEST(Report, PointsAtTheMarkedLineOnlyForThePlainRaft) {
+  ReportContext context = forgetful_run();
+  EXPECT_THAT(violation_report(two_leaders(), context), Not(HasSubstr("code/plain")));
+  context.node = {.name = "plain-safety", .without = {"persist-vote"}};
+  EXPECT_THAT(violation_report(two_leaders(), context),
+              HasSubstr("Disabled rule (persist-vote):\n"
+                        "  A server's vote survives a restart.\n"
+                        "  See \"// rule: persist-vote\" in code/plain/safety/raft.h.\n"));
 }
 
 TEST(Report, LeavesOutWhatIsNotKnown) {
   const std::string report =
       violation_report({.invariant = "Log Matching", .server = ServerId{2}}, {});
-  EXPECT_EQ(report, "Log Matching is broken, by a step of S2\n\n\nSeed: 0.\n");
+  EXPECT_EQ(report, "Log Matching is violated by a step of S2\n\n\nSeed: 0.\n");
 }
 
 TEST(Report, WithoutAScheduleNamesTheRun) {

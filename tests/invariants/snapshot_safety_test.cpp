@@ -64,21 +64,20 @@ TEST(SnapshotSafety, HoldsOfASnapshotThatEndsWithACommittedEntryAndHasItsMembers
 TEST(SnapshotSafety, IsBrokenByAnEndThatIsNotCommittedOrOfAnotherTerm) {
   Snapshot wrong = right;
   wrong.last = at(1, 3);
-  EXPECT_EQ(of_taken(wrong),
-            "Snapshot Safety: S1 has a snapshot that ends with entry 3 of term 1.");
+  EXPECT_EQ(of_taken(wrong), "Snapshot Safety: S1 has a snapshot that ends at index 3, term 1.");
   wrong.last = at(2, 2);
-  EXPECT_EQ(of_taken(wrong),
-            "Snapshot Safety: S1 has a snapshot that ends with entry 2 of term 2.");
+  EXPECT_EQ(of_taken(wrong), "Snapshot Safety: S1 has a snapshot that ends at index 2, term 2.");
 }
 
 TEST(SnapshotSafety, IsBrokenByMembersOfAnotherPlace) {
   Snapshot wrong = right;
   wrong.members = encode({{S1, S3}, {}});
-  EXPECT_EQ(of_taken(wrong),
-            "Snapshot Safety: S1's snapshot up to there has the members S1 S3, by entry 1.");
+  EXPECT_EQ(
+      of_taken(wrong),
+      "Snapshot Safety: S1's snapshot up to that index has the configuration S1 S3, from index 1.");
   wrong = right;
   wrong.members_since = {};
-  EXPECT_THAT(of_taken(wrong), HasSubstr("by entry 0"));
+  EXPECT_THAT(of_taken(wrong), HasSubstr("from index 0"));
 }
 
 TEST(SnapshotSafety, IsBrokenByAStateThatTheCommandsDoNotMake) {
@@ -89,7 +88,7 @@ TEST(SnapshotSafety, IsBrokenByAStateThatTheCommandsDoNotMake) {
   store.apply("x=2");
   const auto violation = invariants.check_state(S2, {2}, store);
   ASSERT_TRUE(violation);
-  EXPECT_THAT(violation->facts.at(0), HasSubstr("make {x=1}"));
+  EXPECT_THAT(violation->facts.at(0), HasSubstr("produce {x=1}"));
   EXPECT_THAT(violation->facts.at(1), HasSubstr("is {x=2}"));
 }
 

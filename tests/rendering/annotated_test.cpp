@@ -54,8 +54,8 @@ TEST(told, a_message_carries_its_label_and_a_role_its_note) {
     if (event.contains("brief")) briefs.push_back(event["brief"]);
     if (event.contains("note") && event["look"] == "role") notes.push_back(event["note"]);
   }
-  EXPECT_THAT(briefs, testing::IsSupersetOf({"RequestVote", "vote yes", "heartbeat"}));
-  EXPECT_THAT(notes, testing::Contains("stands, term 1"));
+  EXPECT_THAT(briefs, testing::IsSupersetOf({"RequestVote", "vote granted", "heartbeat"}));
+  EXPECT_THAT(notes, testing::Contains("candidate, term 1"));
 }
 
 TEST(told, heartbeats_without_news_are_marked_quiet) {

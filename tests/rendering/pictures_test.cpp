@@ -148,7 +148,8 @@ TEST(svg, a_server_that_is_heard_again_is_one_line_across) {
   }
   const Picture picture = lay_out(run);
   ASSERT_EQ(picture.banners.size(), 1u);
-  EXPECT_THAT(picture.banners[0].lines, ElementsAre("messages between S1 and S2 S3 arrive again"));
+  EXPECT_THAT(picture.banners[0].lines,
+              ElementsAre("messages between S1 and S2 S3 are delivered again"));
 }
 
 TEST(svg, what_a_client_asks_and_hears_is_not_drawn_like_a_fault) {

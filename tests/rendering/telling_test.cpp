@@ -5,6 +5,7 @@
 #include <map>
 #include <sstream>
 #include <string>
+#include <vector>
 
 #include "rendering/short_words.h"
 #include "rendering/terminal.h"
@@ -40,9 +41,9 @@ TEST(words, every_event_has_a_sentence_of_its_own) {
     const auto [first, is_new] = told.emplace(said, event.sequence);
     EXPECT_TRUE(is_new) << event.sequence << " is told like " << first->second << ": " << said;
   }
-  EXPECT_EQ(sentence(trace.events[2], flights), "S1 stands for election in term 2");
+  EXPECT_EQ(sentence(trace.events[2], flights), "S1 starts an election in term 2");
   EXPECT_EQ(sentence(trace.events[5], flights),
-            "S1 -> S2 RequestVote, term 2: its log ends at #4 of term 1");
+            "S1 -> S2 RequestVote, term 2: last log entry #4 of term 1");
 }
 
 TEST(transcript, reads_like_a_story) {
@@ -50,19 +51,19 @@ TEST(transcript, reads_like_a_story) {
   EXPECT_THAT(story, HasSubstr(R"(
 S1 is the first to lose patience.
 
-    150.0  S1  has waited too long for a leader
-           S1  stands for election in term 1
+    150.0  S1  times out waiting for a leader
+           S1  starts an election in term 1
            S1  votes for itself in term 1
-           S1  -> S2 S3 RequestVote, term 1: it names no last entry
-    160.0  S2  <- S1 RequestVote, term 1: it names no last entry
+           S1  -> S2 S3 RequestVote, term 1: no last log entry given
+    160.0  S2  <- S1 RequestVote, term 1: no last log entry given
            S2  is a follower in term 1, leader unknown
            S2  votes for S1 in term 1
-           S2  -> S1 RequestVoteReply, term 1: yes
-           S3  never hears S1's RequestVote of term 1: it is lost on the way
+           S2  -> S1 RequestVoteReply, term 1: granted
+           S3  does not receive S1's RequestVote of term 1: the network lost the message
 )"));
   EXPECT_THAT(story, HasSubstr("           ✓ expected committed x=1\n"));
-  EXPECT_THAT(story, HasSubstr("S1  sent heartbeats with nothing new: 3 rounds\n"));
-  EXPECT_THAT(story, HasSubstr("BROKEN: Election Safety, at 510.0 ms, by a step of S2\n"
+  EXPECT_THAT(story, HasSubstr("S1  sent routine heartbeats: 3 rounds\n"));
+  EXPECT_THAT(story, HasSubstr("VIOLATED: Election Safety, at 510.0 ms, by a step of S2\n"
                                "  - S1 leads term 1\n  - S2 leads term 1, too\n"));
 }
 
@@ -80,13 +81,13 @@ TEST(terminal, has_a_column_for_each_server) {
 
   S1 is the first to lose patience.
 
-  150.0  ┊ stands, term 1       │                      │
+  150.0  ┊ candidate, term 1    │                      │
          ┊ → S2 S3 RequestVote  │                      │
   160.0  ┊                      │ ← S1 RequestVote     │ ✗ S1 RequestVote,
          ┊                      │ follower, term 1     │   lost
          ┊                      │ votes for S1         │
-         ┊                      │ → S1 vote yes        │
-  170.0  ┃ ← S2 vote yes        │                      │
+         ┊                      │ → S1 vote granted    │
+  170.0  ┃ ← S2 vote granted    │                      │
 )"));
 }
 
@@ -104,17 +105,17 @@ TEST(terminal, no_line_is_wider_than_it_may_be) {
 TEST(terminal, names_no_columns_where_there_are_none) {
   const std::string narrow = terminal(samples::first_election(), {.width = 40});
   EXPECT_THAT(narrow, HasSubstr("     ms  server\n"));
-  EXPECT_THAT(narrow, HasSubstr("  150.0  S1  stands, term 1\n"));
+  EXPECT_THAT(narrow, HasSubstr("  150.0  S1  candidate, term 1\n"));
   EXPECT_THAT(narrow, Not(HasSubstr("│")));
-  EXPECT_THAT(terminal(samples::first_election(), {.width = 60}), HasSubstr("     ms  S1     "));
+  EXPECT_THAT(terminal(samples::first_election(), {.width = 70}), HasSubstr("     ms  S1     "));
 }
 
 TEST(terminal, a_term_without_a_colour_of_its_own_is_written_beside_the_message) {
   const auto said = [](std::uint64_t term) {
     return brief({.from = samples::S1, .term = {term}, .body = RequestVoteReply{true}});
   };
-  EXPECT_EQ(said(term_colours), "vote yes");
-  EXPECT_EQ(said(term_colours + 1), "vote yes, term 13");
+  EXPECT_EQ(said(term_colours), "vote granted");
+  EXPECT_EQ(said(term_colours + 1), "vote granted, term 13");
 }
 
 TEST(terminal, colours_only_when_asked) {
@@ -128,6 +129,83 @@ TEST(terminal, ends_with_every_log) {
               HasSubstr("S1  leader     term 1   [1:x=1]\n"
                         "S2  follower   term 1   (1:x=1)\n"
                         "S3  follower   term 1   log empty\n"));
+}
+
+// S1 asks four servers for their votes. S5 denies it, and the others grant it.
+Trace five_servers() {
+  samples::TraceWriter w({.servers = ServerSet::first(5)});
+  w.event(samples::S1, trace::RoleChanged{RoleName::candidate, Term{1}, {}});
+  const ServerSet voters = ServerSet::first(5).without(samples::S1);
+  std::map<ServerId, MessageId> requests;
+  for (const ServerId voter : voters) {
+    requests[voter] = w.send(samples::S1, voter, Term{1}, RequestVote{});
+  }
+  w.at(10);
+  for (const ServerId voter : voters) {
+    w.deliver(voter, requests[voter]);
+    w.send(voter, samples::S1, Term{1}, RequestVoteReply{voter != ServerId{5}});
+  }
+  return w.take();
+}
+
+TEST(terminal, five_servers_at_80_columns_get_whole_words_and_share_equal_rows) {
+  EXPECT_THAT(terminal(five_servers(), {.width = 80}), HasSubstr(R"(
+     ms  S1 S2 S3 S4 S5
+    0.0  ┊◂ │  │  │  │  S1  candidate, term 1
+         ┊◂ │  │  │  │  S1  → all RequestVote
+   10.0  ┊  │◂ │◂ │◂ │  S2 S3 S4 ← S1 RequestVote
+         ┊  │◂ │◂ │◂ │  S2 S3 S4 → S1 vote granted
+         ┊  │  │  │  │◂ S5  ← S1 RequestVote
+         ┊  │  │  │  │◂ S5  → S1 vote denied
+)"));
+}
+
+TEST(terminal, wraps_a_long_note_without_losing_words) {
+  samples::TraceWriter w({.servers = ServerSet::first(3)});
+  w.event(samples::S1, trace::Stopped{"the write-ahead log has a checksum mismatch at byte 4096"});
+  const Trace trace = w.take();
+  for (std::size_t width = 40; width <= 100; ++width) {
+    const std::string table = terminal(trace, {.width = width});
+    EXPECT_THAT(table, HasSubstr("4096")) << width;
+    EXPECT_THAT(table, Not(HasSubstr("…"))) << width;
+  }
+}
+
+std::string legend_of(const Trace& trace) {
+  const std::string table = terminal(trace);
+  return table.substr(table.find("Legend: "));
+}
+
+TEST(terminal, the_legend_leaves_out_notation_that_is_not_used) {
+  EXPECT_EQ(legend_of(five_servers()),
+            "Legend: │ follower   ┊ candidate   ◂ the acting server   → sent to\n"
+            "        ← received from\n");
+}
+
+TEST(terminal, the_legend_explains_entries_and_indexes_with_examples_from_the_run) {
+  samples::TraceWriter w({.servers = ServerSet::first(3)});
+  w.event(samples::S1, trace::RoleChanged{RoleName::leader, Term{2}, samples::S1});
+  w.event(samples::S1, trace::Appended{LogIndex{1},
+                                       {Entry{.term = {2}, .kind = EntryKind::no_op},
+                                        samples::entry(2, "x=1")}});
+  w.event(samples::S1, trace::Committed{LogIndex{1}});
+  const std::string legend = legend_of(w.take());
+  for (const char* item : {"┃ leader", "2:- = a no-op of term 2", "2:x=1 = a command of term 2",
+                           "#1 = log index 1", "[ ] committed", "( ) not known to be committed"}) {
+    EXPECT_THAT(legend, HasSubstr(item));
+  }
+}
+
+// The plain Raft backs up one entry at a time, and its rejections carry no hint.
+TEST(words, a_rejection_mentions_a_hint_only_if_it_has_one) {
+  const auto text = [](LogPosition hint) {
+    AppendEntriesReply reply;
+    reply.prev_log_index = LogIndex{3};
+    reply.conflict = hint;
+    return contents_of({.term = {2}, .body = reply});
+  };
+  EXPECT_EQ(text({}), "AppendEntriesReply, term 2: rejected, no matching entry at #3");
+  EXPECT_THAT(text({Term{1}, LogIndex{1}}), testing::EndsWith("; retry after #1 of term 1"));
 }
 
 }  // namespace

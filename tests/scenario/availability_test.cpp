@@ -34,7 +34,7 @@ TEST(ScenarioAvailability, WhyItDoesNotIsSaid) {
       "servers 3\ntimeout S1\ndeliver all\ntry transfer S1->S2\n"
       "expect refused not supported\n");
   EXPECT_THAT(failure(s1_leads + "crash S1\ntransfer S1->S2\n").message,
-              HasSubstr("S1 is stopped"));
+              HasSubstr("S1 has crashed"));
 }
 
 TEST(ScenarioAvailability, AServerIsALearnerThenAVoterThenALearnerAgain) {
@@ -51,7 +51,7 @@ TEST(ScenarioAvailability, OtherVotersLeaveTheLearnersAlone) {
                 "add S4 as learner\ndeliver all\nvoters S1 S5 S6\nrun 100ms\n"
                 "expect voters S1 = {S1 S5 S6 + S4}\n");
   EXPECT_THAT(failure(s1_leads + "add S4 as learner\ndeliver all\nadd S4 as learner\n").message,
-              HasSubstr("for S1 the members are {S1 S2 S3 + S4} already"));
+              HasSubstr("the configuration of S1 is already {S1 S2 S3 + S4}"));
 }
 
 TEST(ScenarioAvailability, ALeaderHasItsLimits) {
@@ -59,7 +59,7 @@ TEST(ScenarioAvailability, ALeaderHasItsLimits) {
                               "hold S1->\npropose S1 a=1\npropose S1 b=2\npropose S1 c=3\n";
   expect_passes(limited + "expect messages S1->S2 AppendEntries = 2\n");
   EXPECT_THAT(failure(limited + "propose S1 d=4\n").message,
-              HasSubstr("S1 refused: too much uncommitted"));
+              HasSubstr("S1 rejected the request: too much uncommitted"));
 }
 
 }  // namespace

@@ -69,7 +69,7 @@ TEST(Casting, AnyIsDrawnFromTheSeed) {
 
 TEST(Casting, AnyFitsTheVerb) {
   expect_passes("servers 3\ncrash S2\nrestart any\npause S3\nresume any\nexpect safe\n");
-  EXPECT_THAT(failure("servers 3\nrestart any\n").message, HasSubstr("no server is left"));
+  EXPECT_THAT(failure("servers 3\nrestart any\n").message, HasSubstr("no server is available"));
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     EXPECT_TRUE(run("servers 2\ncut any any\ncut any->any\n", {.seed = seed}).passed()) << seed;
   }
@@ -160,7 +160,7 @@ TEST(Agree, SaysWhoHasItWhereTooFewHave) {
   EXPECT_THAT(error.message, HasSubstr("x=1 was not applied by 3 servers within 1s"));
   EXPECT_THAT(error.hint, HasSubstr("found: it was applied by S"));
   EXPECT_THAT(failure("servers 3\nnetwork loss 100%\nagree x=1 within 1s\n").message,
-              HasSubstr("no leader took x=1 within 1s"));
+              HasSubstr("no leader accepted x=1 within 1s"));
 }
 
 }  // namespace

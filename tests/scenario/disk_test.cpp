@@ -71,9 +71,9 @@ TEST(ScenarioDisk, IsAskedWhatItWouldGiveBack) {
                 "run until durable S1 = 2 within 1s\nexpect durable S1 >= 2\n"
                 "expect S1 durable <= 2\n");
   EXPECT_THAT(failure(elected + "expect durable S1 = 7\n").message,
-              HasSubstr("found: the disk of S1 would give back the log up to 1"));
+              HasSubstr("found: the log of S1 is durable up to 1"));
   EXPECT_THAT(failure(elected + "disk S1 rots\nexpect durable S1 = 1\n").message,
-              HasSubstr("found: S1 would not start: 0000000000000001.wal"));
+              HasSubstr("found: S1 would fail to start: 0000000000000001.wal"));
   expect_passes(
       "servers 3\nnode safety without Durability\ntimeout S1\ndeliver all\n"
       "expect S1 log = [1:-]\nexpect durable S1 = 0\n");
@@ -83,19 +83,19 @@ TEST(ScenarioDisk, AServerThatDoesNotRunIsAskedWhy) {
   expect_passes(elected +
                 "expect not stopped S1\ncrash S1\nexpect stopped S1\n"
                 "expect not stopped S1 \"disk\"\n");
-  EXPECT_THAT(failure(elected + "expect stopped S1\n").message, HasSubstr("found: S1 runs"));
+  EXPECT_THAT(failure(elected + "expect stopped S1\n").message, HasSubstr("found: S1 is running"));
   EXPECT_THAT(failure(elected + "crash S1\nexpect stopped S1 \"disk\"\n").message,
-              HasSubstr("found: S1 was crashed"));
+              HasSubstr("found: S1 has crashed"));
 }
 
 TEST(ScenarioDisk, OfValuesCannotDoWhatOnlyBytesCan) {
   for (const char* how : {"rots", "full", "fails write", "fails read"}) {
     const Diagnostic found = failure("servers 3\ndisk S1 " + std::string(how) + "\n");
-    EXPECT_THAT(found.message, HasSubstr("the disks of these servers hold values")) << how;
+    EXPECT_THAT(found.message, HasSubstr("this node has a simplified disk")) << how;
     EXPECT_THAT(found.hint, HasSubstr("'node storage'"));
   }
   EXPECT_THAT(failure("servers 3\nnode storage\ndisk S1 rots\n").message,
-              HasSubstr("S1 has synced nothing yet that could rot"));
+              HasSubstr("S1 has no synced data to corrupt"));
 }
 
 }  // namespace

@@ -35,7 +35,7 @@ TEST(Lists, WhatCannotBeDoneToAllIsDoneToNone) {
   const ScenarioRun done = run(elected + "crash S2\ntry crash S3 S2\ntry restart S2 S3\n");
   EXPECT_TRUE(done.stage().running(S3));
   EXPECT_FALSE(done.stage().running(S2));
-  EXPECT_EQ(failure(elected + "crash S2\ncrash S3 S2\n").message, "S2 is stopped already");
+  EXPECT_EQ(failure(elected + "crash S2\ncrash S3 S2\n").message, "S2 has already crashed");
 }
 
 TEST(Lists, TakeServersThatAreNamedByWhatTheyAre) {

@@ -48,11 +48,11 @@ TEST(ScenarioReads, ARefusalMayComeAtOnceOrLate) {
 
 TEST(ScenarioReads, WhoseExpectationFailsSaysWhatWasAnswered) {
   const auto found = [](const std::string& text) { return failure(written + text).message; };
-  EXPECT_THAT(found("expect read S1 x = 1\n"), HasSubstr("nobody has read x at S1"));
-  EXPECT_THAT(found("read S1 x\nexpect read S1 x = 1\n"), HasSubstr("S1 has not answered"));
-  EXPECT_THAT(found("read S1 x locally\nexpect read S1 x = 2\n"), HasSubstr("S1 has answered 1"));
+  EXPECT_THAT(found("expect read S1 x = 1\n"), HasSubstr("no read of x was sent to S1"));
+  EXPECT_THAT(found("read S1 x\nexpect read S1 x = 1\n"), HasSubstr("S1 has not responded"));
+  EXPECT_THAT(found("read S1 x locally\nexpect read S1 x = 2\n"), HasSubstr("S1 returned 1"));
   EXPECT_THAT(found("read S2 x by lease\nexpect refused\nexpect read S2 x = 1\n"),
-              HasSubstr("S2 has refused"));
+              HasSubstr("S2 rejected the read"));
 }
 
 TEST(ScenarioReads, NeedANodeThatAnswersThem) {

@@ -121,7 +121,7 @@ TEST(ScenarioRun, WhereSomethingElseGoesWrongTooItHasFailed) {
 TEST(ScenarioRun, WhatCannotBeDoneEndsItWithARemedy) {
   const Diagnostic found = failure("servers 3\ncrash S2\ncrash S2\nexpect leader\n");
   EXPECT_EQ(found.line, 3u);
-  EXPECT_EQ(found.message, "S2 is stopped already");
+  EXPECT_EQ(found.message, "S2 has already crashed");
   EXPECT_NE(found.hint, "");
 }
 
@@ -179,32 +179,32 @@ TEST(ScenarioRun, WhoIsThereDoesNotJoin) {
   Director director;
   const auto statement = parse_statement("join S2", {});
   ASSERT_TRUE(statement && *statement);
-  EXPECT_EQ(director.perform(stage, **statement).message, "S2 is here already");
+  EXPECT_EQ(director.perform(stage, **statement).message, "S2 already exists");
   stage.crash(ServerId{2});
-  EXPECT_THAT(director.perform(stage, **statement).hint, HasSubstr("know one from another"));
+  EXPECT_THAT(director.perform(stage, **statement).hint, HasSubstr("cannot reuse a server ID"));
 }
 
 TEST(ScenarioRun, AServerThatWaitsForItsDiskCannotBeAsked) {
   const Diagnostic found = failure(
       "servers 3\ntimeout S1\ndeliver all\ndisk S1 stuck\npropose S1 x=1\npropose S1 x=2\n");
   EXPECT_EQ(found.line, 6u);
-  EXPECT_EQ(found.message, "S1 waits for its disk and hears nothing");
+  EXPECT_EQ(found.message, "S1 is blocked on its disk and cannot handle requests");
 }
 
 TEST(ScenarioRun, WhatDidNotComeAboutInTimeIsAFailure) {
   const Diagnostic found =
       failure("servers 3\nisolate S1\nisolate S2\nrun until leader within 900ms\n");
   EXPECT_EQ(found.line, 4u);
-  EXPECT_EQ(found.message, "'leader' did not come about within 900ms");
+  EXPECT_EQ(found.message, "'leader' did not happen within 900ms");
 }
 
 TEST(ScenarioRun, ARefusalThatNobodyExpectsIsAFailure) {
   EXPECT_THAT(failure(elected + "propose S2 x=1\nexpect leader\n").message,
-              HasSubstr("S2 refused: not leader"));
+              HasSubstr("S2 rejected the request: not leader"));
   expect_passes(elected + "propose S2 x=1\nnote \"no\"\nexpect refused not leader\n");
   expect_passes(elected + "propose S1 x=1\nexpect accepted\n");
   EXPECT_THAT(failure(elected + "propose S2 x=1\nexpect refused no voters\n").message,
-              HasSubstr("found: it was refused: not leader"));
+              HasSubstr("found: it was rejected: not leader"));
 }
 
 TEST(ScenarioRun, WhatIsTriedMayFail) {
@@ -235,7 +235,7 @@ const std::string double_vote =
 
 TEST(ScenarioRun, ABrokenInvariantIsAFailureUnlessItIsExpected) {
   EXPECT_THAT(failure(double_vote + "expect safe\n").message,
-              HasSubstr("Vote Stability is broken"));
+              HasSubstr("Vote Stability is violated"));
   const ScenarioRun expected = run(double_vote +
                                    "expect safe\nexpect violation \"Vote Stability\"\n"
                                    "expect leader S3\n");
@@ -247,12 +247,12 @@ TEST(ScenarioRun, ABrokenInvariantIsAFailureUnlessItIsExpected) {
 TEST(ScenarioRun, AnInvariantThatBreaksInATriedStatementIsBroken) {
   const std::string before = double_vote.substr(0, double_vote.find("deliver S3->S2"));
   EXPECT_THAT(failure(before + "try deliver S3->S2\nheal\n").message,
-              HasSubstr("Vote Stability is broken"));
+              HasSubstr("Vote Stability is violated"));
 }
 
 TEST(ScenarioRun, AnExpectedViolationMustBeTheRightOneAndMustHappen) {
   EXPECT_THAT(failure(double_vote + "expect violation \"Log Matching\"\n").message,
-              HasSubstr("found: Vote Stability is broken"));
+              HasSubstr("found: Vote Stability is violated"));
   EXPECT_THAT(failure(elected + "expect violation \"Log Matching\"\n").message,
               HasSubstr("found: every invariant holds"));
 }
@@ -280,8 +280,8 @@ TEST(ScenarioRun, OnAnotherNodeWhatCannotBeDoneIsPassedOverAndTold) {
   EXPECT_EQ(done.expectations_met(), 1u);
   EXPECT_EQ(passed_over_text(done),
             "2 statements could not be performed:\n"
-            "  line 4: propose S2 x=1: S2 refused: not leader\n"
-            "  line 6: crash S2: S2 is stopped already");
+            "  line 4: propose S2 x=1: S2 rejected the request: not leader\n"
+            "  line 6: crash S2: S2 has already crashed");
 }
 
 TEST(ScenarioRun, OnAnotherNodeWhatDoesNotComeAboutIsAFailure) {
@@ -389,14 +389,14 @@ TEST(ScenarioOrdinal, ACopyOfAHeldMessageTravelsForItself) {
 
 TEST(ScenarioOrdinal, OnlyWhatIsHeldByItselfIsReleasedByItself) {
   const std::string held = "servers 3\ntimeout S1\nhold S1->S2\n";
-  EXPECT_THAT(failure(held + "release 1st S1->S2\n").message, HasSubstr("not held by itself"));
+  EXPECT_THAT(failure(held + "release 1st S1->S2\n").message, HasSubstr("not held individually"));
   EXPECT_THAT(failure(held + "release 2nd S1->S2\n").message,
-              HasSubstr("no 2nd message S1->S2 to release: 1 fits"));
+              HasSubstr("no 2nd message S1->S2 to release: 1 matches"));
 }
 
 TEST(ScenarioOrdinal, ThatThereIsNoSuchMessageIsAFailureThatSaysHowManyFit) {
   EXPECT_THAT(failure(three_commands + "deliver 4th S1->S2\n").message,
-              HasSubstr("no 4th message S1->S2 to deliver: 3 fit"));
+              HasSubstr("no 4th message S1->S2 to deliver: 3 match"));
   EXPECT_THAT(failure(three_commands + "drop 1st S2->S1\n").message,
               HasSubstr("no message S2->S1 to drop"));
   EXPECT_THAT(failure(elected + "duplicate last\n").message, HasSubstr("no message to duplicate"));
@@ -447,23 +447,24 @@ TEST(ScenarioCondition, ThatFailsSaysWhatIsFoundInstead) {
   for (const auto& [wrong, found] : std::initializer_list<std::pair<const char*, const char*>>{
            {"applied", "committed up to 2, but not applied yet by S3"},
            {"same stores", "found: x is 1 on S1 and nothing on S3"},
-           {"same logs", "from #2 on S3 and S1 differ: S3 has nothing there, S1 has [1:x=1]"},
+           {"same logs", "at #2, the logs of S3 and S1 diverge: S3 has nothing, S1 has [1:x=1]"},
            {"not committed x=1", "it is committed on S1"},
            {"refused", "accepted"}}) {
     EXPECT_THAT(failure(lagging + wrong + "\n").message, HasSubstr(found)) << wrong;
   }
   EXPECT_THAT(failure(elected + "try propose S2 x=1\nexpect accepted\n").message,
-              HasSubstr("found: it was refused: not leader"));
+              HasSubstr("found: it was rejected: not leader"));
 }
 
 TEST(ScenarioCondition, AboutLogsSaysOnceWhereTwoPart) {
-  EXPECT_THAT(failure(elected + "propose S1 x=1\nexpect same logs\n").message,
-              EndsWith("found: from #2 on S2 and S1 differ: S2 has nothing there, S1 has [1:x=1]"));
+  EXPECT_THAT(
+      failure(elected + "propose S1 x=1\nexpect same logs\n").message,
+      EndsWith("found: at #2, the logs of S2 and S1 diverge: S2 has nothing, S1 has [1:x=1]"));
   std::string more;
   for (int i = 1; i <= 100; ++i) more += "propose S1 x=" + std::to_string(i) + "\n";
   const std::string lagging = elected + more + "deliver all\nhold S1->S3\npropose S1 y=1\n";
   EXPECT_THAT(failure(lagging + "deliver all\nexpect same logs\n").message,
-              HasSubstr("found: from #102 on S3 and S1 differ: S3 has nothing there, S1 has "
+              HasSubstr("found: at #102, the logs of S3 and S1 diverge: S3 has nothing, S1 has "
                         "[1:y=1]"));
   EXPECT_THAT(failure(elected + more + "deliver all\nexpect not same logs\n").message,
               HasSubstr("found: they are the same"));
@@ -504,7 +505,7 @@ TEST(ScenarioCondition, AServerThatWaitsForItsDiskHasNotAppliedYet) {
                 "expect S2 value x = nothing\nexpect not same stores\n"
                 "expect value x = 1\n");
   EXPECT_THAT(failure(waiting_for_disk + "expect applied S2 = 2\n").message,
-              HasSubstr("S2 has applied up to 1, and will up to 2 when its disk is done"));
+              HasSubstr("S2 has applied up to 1, and will apply up to 2 after its disk write"));
 }
 
 TEST(ScenarioCondition, AServerHasAppliedWhenItsDiskIsDone) {

@@ -38,17 +38,17 @@ TEST(ScenarioSnapshots, ACutLogIsTheSameAsOneThatIsWhole) {
   EXPECT_THAT(
       failure(written + "compact S1\nhold S1->S3\npropose S1 y=2\ndeliver all\nexpect same logs\n")
           .message,
-      HasSubstr("from #3 on S3 and S1 differ: S3 has nothing there, S1 has [1:y=2]"));
+      HasSubstr("at #3, the logs of S3 and S1 diverge: S3 has nothing, S1 has [1:y=2]"));
   EXPECT_THAT(failure(written + "hold S1->S3\npropose S1 y=2\ndeliver all\ncompact S1\n"
                                 "expect same logs\n")
                   .message,
-              HasSubstr("S3 has nothing there, S1 has a snapshot"));
+              HasSubstr("S3 has nothing, S1 has a snapshot"));
 }
 
 TEST(ScenarioSnapshots, WhoseConditionFailsSaysWhatThereIs) {
   for (const auto& [wrong, found] : std::initializer_list<std::pair<const char*, const char*>>{
            {"start S1 = 5", "the log of S1 starts after 2"},
-           {"snapshot S1 = 5", "S1's snapshot is up to 2"},
+           {"snapshot S1 = 5", "S1's snapshot ends at index 2"},
            {"snapshot S2 >= 1", "S2 has no snapshot"},
            {"S1 log = [1:-]", "S1 log = [..2@1]"}}) {
     EXPECT_THAT(failure(written + "compact S1\nexpect " + wrong + "\n").message, HasSubstr(found));
@@ -58,10 +58,10 @@ TEST(ScenarioSnapshots, WhoseConditionFailsSaysWhatThereIs) {
 TEST(ScenarioSnapshots, WhatCannotBeMadeIsAFailureWithItsReason) {
   EXPECT_THAT(failure("servers 3\ncompact S1\n").hint, HasSubstr("node compaction"));
   EXPECT_THAT(failure(written + "compact S1\ncompact S1\n").message,
-              HasSubstr("S1 has executed nothing that is not in its snapshot"));
-  EXPECT_THAT(failure(written + "crash S1\ncompact S1\n").message, HasSubstr("S1 is stopped"));
+              HasSubstr("S1 has applied nothing since its last snapshot"));
+  EXPECT_THAT(failure(written + "crash S1\ncompact S1\n").message, HasSubstr("S1 has crashed"));
   EXPECT_THAT(failure(written + "disk S1 stuck\ncompact S1\ncompact S1\n").message,
-              HasSubstr("S1 cannot make a snapshot now"));
+              HasSubstr("S1 cannot take a snapshot now"));
 }
 
 // S4 has the first two entries, and executes them, before it knows the members: they come with the

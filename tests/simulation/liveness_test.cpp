@@ -141,7 +141,8 @@ TEST(Liveness, WhoDeposesAGoodLeaderIsNamed) {
   disturbed.run_for(1s);
   ASSERT_EQ(broken_by(disturbed), "Steady Leadership");
   EXPECT_EQ(disturbed.violation()->server, S3);
-  EXPECT_THAT(disturbed.violation()->facts.back(), HasSubstr("S3 has asked for a later one"));
+  EXPECT_THAT(disturbed.violation()->facts.back(),
+              HasSubstr("S3 started an election in a higher term"));
 }
 
 TEST(Liveness, AServerThatIsMadeToTimeOutIsNoPartOfItsLeadersMajority) {
@@ -237,7 +238,7 @@ TEST(Liveness, ALeaderThatSendsMoreThanItsLimitsAllowIsNamed) {
   EXPECT_EQ(broken_by(silent), "nothing");
   propose_six();
   ASSERT_EQ(broken_by(silent), "Bounded Memory");
-  EXPECT_THAT(silent.violation()->facts.front(), HasSubstr("under way to S3"));
+  EXPECT_THAT(silent.violation()->facts.front(), HasSubstr("in flight to S3"));
 }
 
 // ---- chapter 10

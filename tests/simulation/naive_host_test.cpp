@@ -34,7 +34,7 @@ TEST(NaiveOnTheStage, ExecutesAtOnceAndSpeaksOfNoTermAndNoAgreement) {
   stage.propose(S1, "x=1");
   stage.deliver_all();
   const std::string told = transcript(stage.trace(), {});
-  EXPECT_THAT(told, HasSubstr("executes #1: x=1"));
+  EXPECT_THAT(told, HasSubstr("applies #1: x=1"));
   EXPECT_THAT(told, HasSubstr("S2  <- S1 write [x=1]"));
   for (const char* word : {"0:x=1", "commit", "term 0"}) {
     EXPECT_THAT(told, Not(HasSubstr(word))) << told;

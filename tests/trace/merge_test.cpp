@@ -43,13 +43,12 @@ std::vector<std::string> told(const Trace& run) {
 }
 
 TEST(WhatMembersRecorded, IsOneRunInOrder) {
-  const Trace run =
-      merged({part_of(s2, {{100, trace::Joined{}}, {2500, trace::Delivered{640}}}),
-              part_of(s1, {{0, trace::Joined{}}, {1500, vote_request(640)}})});
-  EXPECT_THAT(told(run),
-              testing::ElementsAre("0.0 S1 is in the cluster", "0.1 S2 is in the cluster",
-                                   testing::StartsWith("1.5 S1 -> S2 RequestVote"),
-                                   testing::StartsWith("2.5 S2 <- S1 RequestVote")));
+  const Trace run = merged({part_of(s2, {{100, trace::Joined{}}, {2500, trace::Delivered{640}}}),
+                            part_of(s1, {{0, trace::Joined{}}, {1500, vote_request(640)}})});
+  EXPECT_THAT(told(run), testing::ElementsAre("0.0 S1 starts for the first time",
+                                              "0.1 S2 starts for the first time",
+                                              testing::StartsWith("1.5 S1 -> S2 RequestVote"),
+                                              testing::StartsWith("2.5 S2 <- S1 RequestVote")));
   EXPECT_EQ(std::get<trace::Sent>(run.events[2].what).id, 1u);
   EXPECT_EQ(run.header.servers, ServerSet::first(2));
 }
