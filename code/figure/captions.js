@@ -35,6 +35,6 @@ export class Captions {
 
 function lineOf(event) {
   if (event.kind === 'caption') return h('p', {}, event.text);
-  const broken = h('strong', {}, `${event.invariant} is broken. `);
+  const broken = h('strong', {}, `${event.invariant} is violated. `);
   return h('p', { class: 'is-broken' }, broken, event.facts.join(' '));
 }

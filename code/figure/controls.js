@@ -20,9 +20,9 @@ export class Controls {
     this.root = h(
       'div',
       { class: 'figure-controls' },
-      button('One step back', 'back', () => figure.step(-1)),
+      button('Step back', 'back', () => figure.step(-1)),
       this.play,
-      button('One step on', 'on', () => figure.step(1)),
+      button('Step forward', 'on', () => figure.step(1)),
       timeline.root,
       button('Share this moment', 'share', () => figure.share()),
     );

@@ -25,12 +25,12 @@ export class Live {
   async open() {
     const { root, playback } = this.figure;
     playback.pause();
-    this.#say('One moment …', true);
+    this.#say('Loading…', true);
     try {
       this.stage = await (this.begun ??= this.#begin());
     } catch (problem) {
       console.warn(`The playground cannot run here: ${problem.message}`);
-      return this.#say('It cannot run here');
+      return this.#say('The playground failed to load');
     }
     this.isOpen = true;
     root.classList.add('is-tried');
@@ -51,7 +51,7 @@ export class Live {
     await this.open();
     if (!this.isOpen) return true; // the button says why
     const { playground } = this.stage;
-    playground.open(text, 'from the address');
+    playground.open(text, 'shared link');
     const moment = readMoment(address.split('&at=')[1], playground.rehearsal.model);
     if (!moment) return false;
     playground.goTo(moment.n);
@@ -65,11 +65,12 @@ export class Live {
       load(`${this.folder}/raft-playground.js`),
     ]);
     const stage = h('div', { class: 'raft-playground', 'data-scenario': this.text });
+    stage.dataset.full = `${this.folder}/playground.html`;
     this.figure.root.prepend(stage);
     await globalThis.startPlayground(stage);
     if (stage.playground) return stage;
     stage.remove();
-    throw new Error('this browser lacks something that it needs');
+    throw new Error('the WebAssembly module did not start');
   }
 
   close() {

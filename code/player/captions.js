@@ -43,7 +43,7 @@ export class Captions {
 }
 
 function wordsOf(event) {
-  if (!event) return ['Press play, or step with the arrow keys.'];
+  if (!event) return ['Press Play, or step with the arrow keys.'];
   if (event.kind === 'caption') return [event.text];
-  return [h('strong', {}, `${event.invariant} is broken. `), event.facts.join(' ')];
+  return [h('strong', {}, `${event.invariant} is violated. `), event.facts.join(' ')];
 }

@@ -62,10 +62,10 @@ export class Finder {
       this.#choice(words, true, hide(filter.kinds, name)),
     );
     const others = [
-      this.#choice('heartbeats without news', false, (on) => {
+      this.#choice('idle heartbeats', false, (on) => {
         filter.quiet = !on;
       }),
-      this.#choice('only what is found', false, (on) => {
+      this.#choice('only search results', false, (on) => {
         this.onlyFound = on;
       }),
     ];

@@ -57,7 +57,7 @@ export class Inspector {
         event.clock && ['vector clock', event.clock.join(' ')],
       ]),
     ];
-    if (event.msg) what.push(this.#button('the message', { kind: 'message', id: event.msg }));
+    if (event.msg) what.push(this.#button('Inspect the message', { kind: 'message', id: event.msg }));
     if (event.server && state)
       what.push(this.#button(event.server, { kind: 'server', name: event.server }));
     return [...what, ...this.#because(n)];
@@ -66,10 +66,10 @@ export class Inspector {
   message({ id }) {
     const { sent, end, fate } = this.model.flights.get(id);
     const arrives = {
-      delivered: 'arrived',
+      delivered: 'delivered',
       lost: `lost (${end?.reason?.replaceAll('_', ' ')})`,
-      refused: 'refused',
-      'under way': 'still under way at the end',
+      refused: 'rejected',
+      'under way': 'still in flight at the end',
     };
     return [
       this.#title(`${sent.type}, ${sent.from} to ${sent.to}`, termClass(sent.term)),
@@ -79,18 +79,18 @@ export class Inspector {
         [arrives[fate], end ? this.#moment(end) : ''],
         ...contentsOf(sent),
         sent.copy_of && [
-          'a copy of',
+          'duplicate of',
           this.#button(`message ${sent.copy_of}`, { kind: 'message', id: sent.copy_of }),
         ],
       ]),
-      ...this.#because(sent.seq, 'Sent because'),
+      ...this.#because(sent.seq, 'Causes'),
       ...(end && fate === 'delivered' ? this.#consequences(end.seq) : []),
     ];
   }
 
   server({ name }, state) {
     const server = state.servers.get(name);
-    if (!server) return [this.#title(name), h('p', {}, 'It is not in the cluster yet.')];
+    if (!server) return [this.#title(name), h('p', {}, 'This server has not joined yet.')];
     const silent =
       server.waiting === null ? null : `${milliseconds(state.time - server.waiting)} ms`;
     return [
@@ -98,17 +98,17 @@ export class Inspector {
       facts([
         server.paused && ['paused', 'yes'],
         ['vote in this term', server.vote ?? 'none'],
-        ['follows', server.role === 'follower' ? (server.leader ?? 'nobody it knows') : null],
-        ['members', server.members && membersText(server.members)],
-        ['committed up to', place(server.commit)],
-        ['executed up to', place(server.applied)],
-        server.snapshot > 0 && ['snapshot up to', place(server.snapshot)],
+        ['leader', server.role === 'follower' ? (server.leader ?? 'unknown') : null],
+        ['configuration', server.members && membersText(server.members)],
+        ['commit index', place(server.commit)],
+        ['last applied', place(server.applied)],
+        server.snapshot > 0 && ['snapshot index', place(server.snapshot)],
         server.log.start > 0 && ['log starts after', place(server.log.start)],
-        ['log ends at', place(server.log.length)],
-        server.disk.used && ['on its disk', diskText(server.disk)],
-        ['disk behaves', server.disk.how],
-        ['clock runs at', server.rate === 1000 ? 'the right speed' : `${server.rate / 10} %`],
-        server.up && silent && ['no leader heard for', silent],
+        ['last log index', place(server.log.length)],
+        server.disk.used && ['on disk', diskText(server.disk)],
+        ['disk', server.disk.how === 'well' ? 'healthy' : server.disk.how],
+        ['clock speed', server.rate === 1000 ? 'normal' : `${server.rate / 10} %`],
+        server.up && silent && ['election timer running for', silent],
       ]),
       this.#votes(server),
       this.#progress(server),
@@ -120,21 +120,21 @@ export class Inspector {
   entry({ server: name, index }, state) {
     const entry = this.#entryOf({ server: name, index }, state);
     if (!entry)
-      return [this.#title(`${name} ${place(index)}`), h('p', {}, 'Nothing stands there now.')];
+      return [this.#title(`${name} ${place(index)}`), h('p', {}, 'No entry has this index now.')];
     const holders = [...state.servers.values()].filter((server) =>
       isSame(server.log.at(index), entry),
     );
     const done = holders.filter((server) => server.commit >= index);
-    const list = (servers) => servers.map((server) => server.name).join(' ') || 'nobody';
+    const list = (servers) => servers.map((server) => server.name).join(' ') || 'no server';
     return [
       this.#title(`Entry ${entryText(entry)} at ${place(index)}`, termClass(entry.term)),
       facts([
-        ['received in term', entry.term],
-        ['held by', list(holders)],
-        ['known to be committed by', list(done)],
-        ['executed by', list(done.filter((server) => server.applied >= index))],
+        ['created in term', entry.term],
+        ['stored on', list(holders)],
+        ['known as committed on', list(done)],
+        ['applied on', list(done.filter((server) => server.applied >= index))],
       ]),
-      h('h3', {}, 'Its story'),
+      h('h3', {}, 'History'),
       this.#list(this.#storyOfEntry({ index, entry })),
     ];
   }
@@ -144,7 +144,7 @@ export class Inspector {
   #title(text, look = '') {
     const close = h(
       'button',
-      { class: 'close', click: this.close, 'aria-label': 'Let go', title: 'Let go (Esc)' },
+      { class: 'close', click: this.close, 'aria-label': 'Deselect', title: 'Deselect (Esc)' },
       '×',
     );
     return h('h2', { class: look }, h('span', {}, text), close);
@@ -162,13 +162,13 @@ export class Inspector {
     );
   }
 
-  #because(n, words = 'Because') {
+  #because(n, words = 'Causes') {
     const reasons = this.causes.reasons(n);
     const effects = this.causes.effects(n);
     return [
       reasons.length > 0 && h('h3', {}, words),
       reasons.length > 0 && this.#list(reasons),
-      effects.length > 0 && h('h3', {}, 'And so'),
+      effects.length > 0 && h('h3', {}, 'Effects'),
       effects.length > 0 && this.#list(effects),
     ];
   }
@@ -177,7 +177,7 @@ export class Inspector {
     const numbers = [];
     for (let m = n + 1; m <= this.model.length && this.causes.opening[m] === n; ++m)
       numbers.push(m);
-    return numbers.length ? [h('h3', {}, 'What came of it'), this.#list(numbers)] : [];
+    return numbers.length ? [h('h3', {}, 'Effects of its delivery'), this.#list(numbers)] : [];
   }
 
   #list(numbers) {
@@ -208,8 +208,8 @@ export class Inspector {
         .map(([name]) => name)
         .join(' ');
     return facts([
-      ['votes for it', said(true) || 'none'],
-      ['votes against', said(false) || 'none'],
+      ['votes granted', said(true) || 'none'],
+      ['votes denied', said(false) || 'none'],
     ]);
   }
 
@@ -229,7 +229,7 @@ export class Inspector {
     return h(
       'table',
       {},
-      h('caption', {}, 'What it knows of its followers'),
+      h('caption', {}, 'Follower progress'),
       h('tr', {}, h('td'), h('th', { scope: 'col' }, 'match'), h('th', { scope: 'col' }, 'next')),
       rows,
     );
@@ -241,7 +241,7 @@ export class Inspector {
       const event = this.model.events[n - 1];
       if (event.server === name && !event.quiet && event.kind !== 'saved') numbers.unshift(n);
     }
-    return numbers.length ? [h('h3', {}, 'Lately'), this.#list(numbers)] : [];
+    return numbers.length ? [h('h3', {}, 'Recent events'), this.#list(numbers)] : [];
   }
 
   #entryOf({ server, index }, state) {
@@ -301,8 +301,8 @@ const nothing = () => [
   h(
     'p',
     { class: 'hint' },
-    'Choose a server, a message, an entry of a log or an event: here is all about it, and what ' +
-      'led to it lights up.',
+    'Select a server, a message, a log entry or an event to see its details. The events that ' +
+      'caused it are highlighted.',
   ),
 ];
 

@@ -11,27 +11,27 @@ const letterKeys = new LetterKeys();
 /** `actions` has a function for each name. */
 const keys = [
   ['Play or pause', ['Space', 'k'], 'play'],
-  ['One event back, on', ['←'], 'back'],
+  ['Previous or next event', ['←'], 'back'],
   ['', ['→'], 'on'],
-  ['One caption back, on', ['Shift ←', 'p'], 'captionBack'],
+  ['Previous or next caption', ['Shift ←', 'p'], 'captionBack'],
   ['', ['Shift →', 'n'], 'captionOn'],
-  ['To the beginning, to the end', ['Home'], 'first'],
+  ['Go to the start or the end', ['Home'], 'first'],
   ['', ['End'], 'last'],
-  ['Slower, faster', ['['], 'slower'],
+  ['Play slower or faster', ['['], 'slower'],
   ['', [']'], 'faster'],
   ['Go to an event or a time', ['g'], 'jump'],
-  ['To the broken invariant', ['v'], 'violation'],
-  ['More, less, usual room for time', ['+'], 'zoomIn'],
+  ['Go to the invariant violation', ['v'], 'violation'],
+  ['Zoom the diagram in or out, or reset it', ['+'], 'zoomIn'],
   ['', ['-'], 'zoomOut'],
   ['', ['0'], 'zoomUsual'],
-  ['Search in the events', ['/'], 'search'],
-  ['The next thing found', ['Enter'], null],
-  ['Choose what is shown', ['f'], 'filters'],
-  ['Tell about server 1 to 9', ['1 … 9'], null],
-  ['Tell about the current event', ['i'], 'inspect'],
-  ['Let go of what is chosen', ['Esc'], 'escape'],
-  ['Light or dark', ['t'], 'theme'],
-  ['This sheet', ['?'], 'help'],
+  ['Search the events', ['/'], 'search'],
+  ['Go to the next search result', ['Enter'], null],
+  ['Filter the events', ['f'], 'filters'],
+  ['Inspect server 1 to 9', ['1 … 9'], null],
+  ['Inspect the current event', ['i'], 'inspect'],
+  ['Clear the selection', ['Esc'], 'escape'],
+  ['Switch between light and dark', ['t'], 'theme'],
+  ['Show or hide this help', ['?'], 'help'],
 ];
 
 const names = { ' ': 'Space', ArrowLeft: '←', ArrowRight: '→', '=': '+', '−': '-', Escape: 'Esc' };
@@ -73,14 +73,14 @@ export function fillSheet(dialog) {
   }
   dialog.append(
     h('form', { method: 'dialog' }, h('button', { class: 'close', 'aria-label': 'Close' }, '×')),
-    h('h2', {}, 'Keys'),
+    h('h2', {}, 'Keyboard shortcuts'),
     h(
       'dl',
       { class: 'keys' },
       rows.flatMap(([words, caps]) => [h('dt', {}, caps), h('dd', {}, words)]),
     ),
     letterKeys.root,
-    h('h2', {}, 'Signs'),
+    h('h2', {}, 'Legend'),
     signs(),
   );
   dialog.addEventListener('click', (event) => {

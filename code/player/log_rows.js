@@ -38,7 +38,7 @@ const places = (from, end) => Array.from({ length: end - from + 1 }, (_, i) => f
 /** What a snapshot holds instead, or a sign that earlier entries are not shown. */
 function before(log, from) {
   if (log.start === 0 || log.start < from - 1) return from > 1 ? '…' : null;
-  const title = `Up to ${place(log.start)} a snapshot holds it`;
+  const title = `A snapshot replaces the entries up to ${place(log.start)}`;
   return h('span', { class: 'given-up', title }, `…${place(log.start)}`);
 }
 

@@ -85,10 +85,10 @@ class Player {
       const verdict = byId('verdict');
       verdict.hidden = false;
       verdict.append(
-        h('span', { class: 'wide' }, `${this.violation.invariant} breaks`),
-        h('span', { class: 'narrow' }, '✗ breaks'),
+        h('span', { class: 'wide' }, `${this.violation.invariant} violated`),
+        h('span', { class: 'narrow' }, '✗ violated'),
       );
-      verdict.title = 'To the step that breaks it (v)';
+      verdict.title = 'Go to the violation (v)';
     }
   }
 

@@ -25,15 +25,15 @@ export class ActPanel {
     this.cluster = h('div', {
       class: 'cluster-actions',
       role: 'group',
-      'aria-label': 'With the cluster',
+      'aria-label': 'Cluster actions',
     });
     this.chosen = h('div', { class: 'chosen-actions', role: 'group' });
     this.list = h('datalist', { id: `words-${++count}` });
     this.field = h('input', {
       class: 'line',
       list: this.list.id,
-      placeholder: 'a line, e.g. deliver S1->S2',
-      'aria-label': 'A line of the scenario language',
+      placeholder: 'a statement, such as deliver S1->S2',
+      'aria-label': 'Scenario statement',
       spellcheck: 'false',
       autocapitalize: 'off',
       autocomplete: 'off',
@@ -45,7 +45,7 @@ export class ActPanel {
       h('span', { 'aria-hidden': 'true' }, '›'),
       this.field,
       this.list,
-      h('button', {}, 'Do it'),
+      h('button', {}, 'Run'),
     );
     this.mistake = h('p', { class: 'mistake', role: 'alert', hidden: true });
     this.root = h('div', { class: 'acts' }, this.chosen, this.cluster, form, this.mistake);
@@ -83,7 +83,7 @@ export class ActPanel {
 
   #ofChoice(choice) {
     if (this.state.violation) {
-      const words = 'The run has ended. Go back to a moment before that, and do something else.';
+      const words = 'The run stopped at the violation. Step back to try something else.';
       return [h('p', { class: 'hint' }, words)];
     }
     if (choice?.kind === 'server' && this.state.servers.has(choice.name))
@@ -96,7 +96,7 @@ export class ActPanel {
       h(
         'p',
         { class: 'hint' },
-        'Choose a server or a message to act on it, or drag servers apart.',
+        'Click a server or a message to act on it. Drag a server away to partition the network.',
       ),
     ];
   }
@@ -118,13 +118,15 @@ export class ActPanel {
     const groups = groupsOf(this.state);
     if (groups.flat().length < 2) return [];
     const line = lineOf(otherSide(groups, name));
-    const words = line === 'heal' ? 'Back together' : 'To the other side';
-    return [{ name: words, line, key: 'a', title: words, on: true }];
+    const [label, title] = line === 'heal'
+      ? ['Rejoin', 'Reconnect this server to the others']
+      : ['Partition', 'Move this server to the other side of a network partition'];
+    return [{ name: label, line, key: 'a', title, on: true }];
   }
 
   #proposing(name, up) {
     this.command ??= h('input', { class: 'command', value: 'x=1', ...plainText });
-    this.command.setAttribute('aria-label', 'A command for the log');
+    this.command.setAttribute('aria-label', 'Command to propose');
     const propose = (event) => {
       event.preventDefault();
       const done = this.act(proposal(name, this.command.value || 'x=1'));
@@ -140,7 +142,7 @@ export class ActPanel {
       { class: 'row propose', submit: propose },
       this.command,
       button('Propose', 'Ask this server to append the command (r)', 'submit'),
-      button('Read', 'Ask it to read the key', 'button', read),
+      button('Read', 'Propose a read of the command’s key', 'button', read),
       this.#menu('disk', disks, (how) => `disk ${name} ${how}`),
       this.#menu('clock', clocks, (how) => `clock ${name} ${how}`),
     );
@@ -158,7 +160,7 @@ export class ActPanel {
           this.linksOpen = event.target.open;
         },
       },
-      h('summary', {}, 'Cut one way'),
+      h('summary', {}, 'Cut a link in one direction'),
       h(
         'div',
         { class: 'row' },
@@ -168,7 +170,7 @@ export class ActPanel {
             {
               class: works ? '' : 'is-cut',
               disabled: !works,
-              title: works ? `Messages from ${from} to ${to} are lost` : 'This way is cut',
+              title: works ? `Drop messages from ${from} to ${to}` : 'This link is cut',
               click: () => this.act(`cut ${from}->${to}`),
             },
             `${from} → ${to}`,
@@ -184,7 +186,7 @@ export class ActPanel {
     return [
       this.#heading(termClass(sent.term), `${sent.from} → ${sent.to}`, flight.says),
       this.#row(),
-      flight.held ? h('p', { class: 'hint' }, 'It is held.') : null,
+      flight.held ? h('p', { class: 'hint' }, 'This message is held until you release it.') : null,
     ];
   }
   #flight(id) {
@@ -223,9 +225,9 @@ export class ActPanel {
     };
     return h(
       'select',
-      { 'aria-label': `Its ${name}`, change: choose },
-      h('option', { value: '' }, `${name} …`),
-      choices.map(([words, how]) => h('option', { value: how }, `${name} ${words}`)),
+      { 'aria-label': `Set the ${name} behavior`, change: choose },
+      h('option', { value: '' }, `${name}…`),
+      choices.map(([words, how]) => h('option', { value: how }, `${name}: ${words}`)),
     );
   }
 
@@ -234,8 +236,8 @@ export class ActPanel {
       'button',
       {
         class: 'close',
-        title: 'Let go (Esc)',
-        'aria-label': 'Let go',
+        title: 'Deselect (Esc)',
+        'aria-label': 'Deselect',
         click: () => this.choose(null),
       },
       '×',

@@ -21,36 +21,36 @@ export function clusterActions(state, stage) {
       'Deliver next',
       waiting[0] ? `deliver ${waiting[0].which}` : 'deliver',
       'd',
-      'The message that is due first arrives now, and no clock ticks',
+      'Deliver the next message without firing any timer',
       waiting.length > 0,
     ),
     action(
       'Deliver all',
       'deliver all',
       'D',
-      'Until nothing is on its way; no clock ticks',
+      'Deliver messages until none is in flight, without firing any timer',
       waiting.length > 0,
     ),
-    action('Lose all', 'drop', 'X', 'All messages on their way are lost', stage.flights.length > 0),
-    held && action('Release', 'release', 'O', 'Held messages go on', true),
+    action('Drop all', 'drop', 'X', 'Drop every message in flight', stage.flights.length > 0),
+    held && action('Release all', 'release', 'O', 'Release every held message', true),
     action(
       'Heal',
       'heal',
       'h',
-      'Every link works again',
+      'Restore every network link',
       links.groups !== null || links.cuts.size > 0,
     ),
     action(
       `Add ${freeName(names)}`,
       `add ${freeName(names)}`,
       '+',
-      'A new server asks to be a voter',
+      'Start a new server and add it as a voter',
       stage.leader !== null,
     ),
     clients
-      ? action('Stop clients', 'stop clients', 'l', 'They finish what they have begun', true)
-      : action('3 clients', 'clients 3', 'l', 'Three clients read and write while time runs', true),
-    action('Until leader', 'run until leader', 'L', 'Time runs until somebody leads', true),
+      ? action('Stop clients', 'stop clients', 'l', 'Stop sending new requests', true)
+      : action('Start clients', 'clients 3', 'l', 'Start three clients that read and write', true),
+    action('Run until leader', 'run until leader', 'L', 'Run until a leader is elected', true),
   ].filter(Boolean);
 }
 
@@ -67,36 +67,36 @@ export function serverActions(server, state, stage) {
           'Crash',
           `crash ${name}`,
           'c',
-          'It stops, and forgets what its disk does not hold',
+          'Crash this server; it 100% loss that is not on disk',
           true,
         )
-      : action('Restart', `restart ${name}`, 'c', 'It starts again with what its disk holds', true),
+      : action('Restart', `restart ${name}`, 'c', 'Restart this server from its disk', true),
     paused
-      ? action('Resume', `resume ${name}`, 'p', 'It goes on as if nothing had been', true)
-      : action('Pause', `pause ${name}`, 'p', 'It does nothing, and does not notice', up),
+      ? action('Resume', `resume ${name}`, 'p', 'Resume this server where it paused', true)
+      : action('Pause', `pause ${name}`, 'p', 'Freeze this server and its timers', up),
     leads
-      ? action('Heartbeat', `heartbeat ${name}`, 'b', 'It lets itself be heard now', acts)
+      ? action('Heartbeat', `heartbeat ${name}`, 'b', 'Send a heartbeat to every follower', acts)
       : action(
           'Time out',
           `timeout ${name}`,
           't',
-          'It times out and starts an election',
+          'Fire the election timeout, so that this server starts an election',
           acts,
         ),
-    action('Cut off', `isolate ${name}`, 'i', 'Every link of this server is cut, both ways', true),
+    action('Isolate', `isolate ${name}`, 'i', 'Cut every link to and from this server', true),
     member
       ? action(
           'Remove',
           `remove ${name}`,
           'm',
-          'The leader is asked to go on without it',
+          'Ask the leader to remove this server from the configuration',
           stage.leader !== null,
         )
       : action(
-          'Make a voter',
+          'Add as voter',
           `add ${name}`,
           'm',
-          'The leader is asked to take it in',
+          'Ask the leader to add this server to the configuration',
           stage.leader !== null,
         ),
   ];
@@ -106,20 +106,20 @@ export function serverActions(server, state, stage) {
 export function messageActions(flight) {
   const one = /^(\d+(st|nd|rd|th)|last) /.test(flight.which) ? flight.which : `1st ${flight.which}`;
   return [
-    action('Deliver now', `deliver ${flight.which}`, 'd', 'It arrives at once', true),
-    action('Lose', `drop ${flight.which}`, 'x', 'It never arrives', true),
-    action('Double', `duplicate ${flight.which}`, 'u', 'A second copy is on its way', true),
+    action('Deliver now', `deliver ${flight.which}`, 'd', 'Deliver this message now', true),
+    action('Drop', `drop ${flight.which}`, 'x', 'Drop this message', true),
+    action('Duplicate', `duplicate ${flight.which}`, 'u', 'Send a second copy', true),
     flight.held
       ? action(
           'Release',
           `release ${flight.held_alone ? one : flight.like}`,
           'o',
-          'It goes on its way again',
+          'Allow this message to be delivered',
           true,
         )
-      : action('Hold', `hold ${one}`, 'o', 'It waits on its way; others like it pass', true),
+      : action('Hold', `hold ${one}`, 'o', 'Delay this message until you release it', true),
     !flight.held &&
-      action('Hold all such', `hold ${flight.like}`, 'w', `From now on ${flight.like} waits`, true),
+      action('Hold all like it', `hold ${flight.like}`, 'w', `Hold every ${flight.like}`, true),
   ].filter(Boolean);
 }
 
@@ -139,27 +139,27 @@ export const proposal = (server, command) => `propose ${server} ${commandText(co
 
 /** What a network can be chosen to be like, and the line that says so. */
 export const networks = [
-  ['even, 10 ms', 'network delay 10ms loss 0% duplicate 0%'],
-  ['5 to 15 ms', 'network delay 5..15ms loss 0% duplicate 0%'],
-  ['1 to 60 ms, overtaking', 'network delay 1..60ms loss 0% duplicate 0%'],
-  ['loses 1 in 10', 'network delay 5..15ms loss 10% duplicate 0%'],
-  ['loses and doubles', 'network delay 5..25ms loss 5% duplicate 10%'],
-  ['loses everything', 'network delay 10ms loss 100% duplicate 0%'],
+  ['10 ms delay', 'network delay 10ms loss 0% duplicate 0%'],
+  ['5 to 15 ms delay', 'network delay 5..15ms loss 0% duplicate 0%'],
+  ['1 to 60 ms, reordering', 'network delay 1..60ms loss 0% duplicate 0%'],
+  ['10% loss', 'network delay 5..15ms loss 10% duplicate 0%'],
+  ['5% loss, 10% duplicates', 'network delay 5..25ms loss 5% duplicate 10%'],
+  ['100% loss', 'network delay 10ms loss 100% duplicate 0%'],
 ];
 
 /** What a server's disk and clock can be made to be like. */
 export const disks = [
-  ['well', 'well'],
+  ['healthy', 'well'],
   ['slow, 20 ms', 'delay 20ms'],
   ['stuck', 'stuck'],
-  ['lies', 'lies'],
-  ['tears writes', 'tears'],
+  ['ignores fsync', 'lies'],
+  ['torn writes', 'tears'],
   ['fails once', 'fails'],
 ];
 export const clocks = [
-  ['right', 'x1'],
-  ['half as fast', 'x0.5'],
-  ['twice as fast', 'x2'],
+  ['normal', 'x1'],
+  ['half speed', 'x0.5'],
+  ['double speed', 'x2'],
 ];
 
 function action(name, line, key, title, on) {

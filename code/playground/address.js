@@ -3,9 +3,10 @@
  * is in (share.js), and a moment of it (drawing/moment.js).
  */
 
+import { h } from '../drawing/html.js';
 import { momentText, noSuchMoment, readMoment } from '../drawing/moment.js';
 import { ask, share } from '../drawing/sharing.js';
-import { fragmentOf } from './share.js';
+import { fragmentOf, plainFragmentOf } from './share.js';
 
 export async function shareMoment(playground) {
   const { rehearsal, choice } = playground;
@@ -14,11 +15,23 @@ export async function shareMoment(playground) {
   share((question) => `${scenario}&at=${momentText({ n: rehearsal.n, choice, question })}`);
 }
 
+/** A link from a small playground to the full one at `url`, with the same scenario and moment. */
+export function linkToFull(url, playground) {
+  const update = () => {
+    const { rehearsal, choice } = playground;
+    const moment = momentText({ n: rehearsal.n, choice });
+    link.href = `${url}${plainFragmentOf(rehearsal)}&at=${moment}`;
+  };
+  const events = { pointerdown: update, focus: update, click: update };
+  const link = h('a', { class: 'to-full', href: url, ...events }, 'Open in the full playground');
+  return link;
+}
+
 /** Goes to the moment that the address names; its scenario is open already. */
 export function openMoment(playground) {
   const [, named] = location.hash.split('&at=');
   const moment = named === undefined ? undefined : readMoment(named, playground.rehearsal.model);
-  ask(playground.root, moment?.question, () => playground.resized());
+  ask(playground.root, moment?.question, () => playground.showAllPanes(true));
   if (moment === null) playground.settings.warn(noSuchMoment);
   if (!moment) return;
   playground.goTo(moment.n);

@@ -8,7 +8,7 @@ import { h } from '../drawing/html.js';
 export class Branches {
   constructor(rehearsal) {
     this.rehearsal = rehearsal;
-    this.root = h('div', { class: 'branches', role: 'group', 'aria-label': 'Futures' });
+    this.root = h('div', { class: 'branches', role: 'group', 'aria-label': 'Branches' });
   }
 
   show() {
@@ -38,8 +38,8 @@ export class Branches {
                 'button',
                 {
                   class: 'forget',
-                  title: 'Forget this future',
-                  'aria-label': `Forget future ${i + 1}`,
+                  title: 'Delete this branch',
+                  'aria-label': `Delete branch ${i + 1}`,
                   click: () => this.rehearsal.forget(one),
                 },
                 '×',

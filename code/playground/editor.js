@@ -21,7 +21,7 @@ export class Editor {
       spellcheck: 'false',
       autocapitalize: 'off',
       autocomplete: 'off',
-      'aria-label': 'The scenario',
+      'aria-label': 'Scenario text',
       input: () => this.#typed(),
       scroll: () => this.#scrolled(),
       keydown: (event) => this.#key(event),
@@ -155,10 +155,10 @@ export class Editor {
 
 const signs = { met: '✓', unmet: '✗', wrong: '!', failed: '!' };
 const titles = {
-  met: 'It holds',
-  unmet: 'It does not hold',
-  wrong: 'See below',
-  failed: 'This could not be done',
+  met: 'This expectation is met',
+  unmet: 'This expectation is not met',
+  wrong: 'This line has an error; see the message below',
+  failed: 'This statement failed',
   done: 'Go to the moment after this line',
 };
 

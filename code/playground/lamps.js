@@ -2,18 +2,27 @@
  * The invariants, a lamp for each: `root`. They are checked after every step of every server; when
  * one is broken its lamp lights, and the `report` says what contradicts what. It stands elsewhere,
  * so that nothing moves when it comes.
+ *
+ * Until the reader expands the list, page.css shows the paper's five properties, or one summary
+ * lamp where they do not fit. A violated invariant is always shown.
  */
 
 import { h } from '../drawing/html.js';
+
+const inPaper = 5; // the first invariants are the properties of the Raft paper's Figure 3
 
 export class Lamps {
   /** `goTo` hears the number of the event that broke an invariant; `broke` is called when one that
    * is broken comes into the picture. */
   constructor({ names, goTo, broke }) {
     this.broke = broke;
-    this.lamps = new Map(names.map((name) => [name, h('li', {}, name)]));
-    const look = { class: 'lamps', tabindex: 0, 'aria-label': 'The invariants' }; // it may scroll
-    this.root = h('ul', look, ...this.lamps.values());
+    const lamp = (name, i) => h('li', { 'data-lamp': i < inPaper ? 'paper' : 'extra' }, name);
+    this.lamps = new Map(names.map((name, i) => [name, lamp(name, i)]));
+    this.summary = h('li', { 'data-lamp': 'summary' });
+    this.toggle = h('button', { class: 'link', click: () => this.#expand(!this.expanded) });
+    const items = [this.summary, ...this.lamps.values(), h('li', {}, this.toggle)];
+    this.root = h('ul', { class: 'lamps', 'aria-label': 'Invariants' }, items);
+    this.#expand(false);
     this.title = h('h2', {});
     this.facts = h('div', { class: 'facts' });
     this.rest = h(
@@ -28,8 +37,15 @@ export class Lamps {
       this.title,
       this.facts,
       this.rest,
-      h('button', { click: () => goTo(this.event.seq) }, 'To the step that broke it'),
+      h('button', { click: () => goTo(this.event.seq) }, 'Go to the violation'),
     );
+  }
+
+  #expand(expanded) {
+    this.expanded = expanded;
+    this.root.classList.toggle('is-expanded', expanded);
+    this.toggle.setAttribute('aria-expanded', String(expanded));
+    this.toggle.textContent = expanded ? 'Show fewer' : `Show all ${this.lamps.size}`;
   }
 
   /** `violation` is what the module says of the whole run, `state` the moment that is shown. */
@@ -39,19 +55,20 @@ export class Lamps {
     if (key === this.key) return;
     this.key = key;
     this.event = broken;
+    this.summary.className = checked ? 'holds' : 'unwatched';
+    this.summary.textContent = checked ? 'All invariants hold' : 'Invariants are not checked';
     for (const [name, lamp] of this.lamps) {
       const is = broken?.invariant === name;
       lamp.className = is ? 'broken' : checked ? 'holds' : 'unwatched';
-      const unbroken = checked ? 'It holds' : 'It is not checked in this scenario';
-      lamp.title = is ? 'It is broken' : unbroken;
+      const unbroken = checked ? 'This invariant holds' : 'This scenario does not check invariants';
+      lamp.title = is ? 'This invariant is violated' : unbroken;
     }
     this.report.hidden = !broken || !violation;
     if (this.report.hidden) return;
-    const by = broken.server ? `, by a step of ${broken.server}` : '';
-    this.title.textContent = `${broken.invariant} is broken${by}`;
+    const by = broken.server ? ` by ${broken.server}` : '';
+    this.title.textContent = `${broken.invariant} is violated${by}`;
     this.facts.replaceChildren(...violation.facts.map((fact) => h('p', {}, fact)));
     this.rest.lastElementChild.textContent = `${violation.clause}\n\n${violation.likely_mistake}`;
-    this.root.scrollLeft = this.lamps.get(broken.invariant).offsetLeft - 12; // on a phone
     this.broke();
   }
 }

@@ -11,6 +11,7 @@
  *     data-bug        "vote-not-saved": the whole node with a known bug; without a scenario,
  *                     on the one that shows it
  *     data-layout     "full", or "small" for the middle of a text
+ *     data-full       the URL of playground.html, which a small playground then links to
  *
  * The module is compiled once and shared; it is neither read nor compiled before one of them is in
  * sight. What stands in the element stays there if the page cannot run it.
@@ -76,11 +77,11 @@ async function start(element) {
       element.dataset.state = 'ready';
       return;
     }
-    const { layout = 'small' } = element.dataset;
+    const { layout = 'small', full } = element.dataset;
     const shared = layout === 'full' ? await scenarioOf(location.hash) : null;
     const { text, bug } = shared?.text ? shared : scenarioFor(element.dataset, props);
-    element.playground = new Playground(element, { stage, props, text, bug, layout });
-    if (shared?.damaged) element.playground.settings.warn(`${damaged} This is another one.`);
+    element.playground = new Playground(element, { stage, props, text, bug, layout, full });
+    if (shared?.damaged) element.playground.settings.warn(`${damaged} ${instead}`);
     else if (shared) openMoment(element.playground);
     element.dataset.state = 'ready';
     if (layout === 'full') addEventListener('hashchange', () => openShared(element.playground));
@@ -96,7 +97,7 @@ async function start(element) {
 async function handOver(trial, { text, node }) {
   const mine = document.createElement('div');
   mine.className = 'raft-playground';
-  Object.assign(mine.dataset, { scenario: text, node, layout: 'small' });
+  Object.assign(mine.dataset, { scenario: text, node, layout: 'small', full: trial.dataset.full });
   trial.replaceWith(mine);
   await start(mine);
   mine.playground?.goTo(mine.playground.rehearsal.length);
@@ -104,15 +105,15 @@ async function handOver(trial, { text, node }) {
   mine.focus({ preventScroll: true });
 }
 
-const damaged =
-  'The scenario in this address cannot be read: it is damaged, or a part of it is missing.';
+const damaged = 'The scenario in this link cannot be read: the link is damaged or incomplete.';
+const instead = 'The default scenario is shown instead.';
 
 // The address is another.
 async function openShared(playground) {
   const shared = await scenarioOf(location.hash);
-  if (shared?.damaged) playground.settings.warn(`${damaged} What was here stays.`);
+  if (shared?.damaged) playground.settings.warn(`${damaged} The current scenario stays open.`);
   if (!shared?.text) return;
-  playground.open(shared.text, 'from the address', shared.bug);
+  playground.open(shared.text, 'shared link', shared.bug);
   openMoment(playground);
 }
 

@@ -11,13 +11,14 @@
 
 import { h } from '../drawing/html.js';
 import { speeds } from '../player/playback.js';
+import { legend } from './legend.js';
 
 const views = {
-  acts: ['Act', 'Here and now'],
-  scenario: ['Scenario', 'The scenario'],
-  source: ['C++', 'The C++ that just acted'],
-  diagram: ['Diagram', 'Space and time'],
-  events: ['Events', 'Every event'],
+  acts: ['Actions', 'Actions'],
+  scenario: ['Scenario', 'Scenario'],
+  source: ['C++', 'The C++ code that just ran'],
+  diagram: ['Diagram', 'Space-time diagram'],
+  events: ['Events', 'Events'],
 };
 
 export class Panels {
@@ -29,11 +30,13 @@ export class Panels {
     this.mistakes = h('ol', { class: 'mistakes', role: 'alert' });
     this.said = h('span', { class: 'said', role: 'status' });
     const { settings, lamps, acts, branches, editor, source, diagram, log } = pieces;
+    this.panes = h('button', { class: 'link panes', click: does.panes }, 'Show all panes');
     this.all = [
       settings.root,
       lamps.root,
       this.#stage(),
       h('div', { class: 'tabs', role: 'tablist', 'aria-label': 'Views' }, this.tabs),
+      this.panes,
       panel('acts', lamps.report, acts.root),
       panel('scenario', branches.root, editor.root, this.mistakes, this.#file()),
       panel('source', source.root),
@@ -83,15 +86,15 @@ export class Panels {
     const { ring, timeline } = this.pieces;
     ring.root.append(this.begin);
     const controls = h('div', { class: 'transport' }, timeline.root, this.#buttons());
-    const all = [this.caption, ring.root, this.now, controls];
-    return h('section', { class: 'stage-panel', 'aria-label': 'The stage' }, all);
+    const all = [this.caption, ring.root, legend(), this.now, controls];
+    return h('section', { class: 'stage-panel', 'aria-label': 'Cluster' }, all);
   }
 
   #buttons() {
     const { does } = this;
     const button = (sign, words, key, click, look = '') =>
       h('button', { class: look, title: `${words} (${key})`, 'aria-label': words, click }, sign);
-    this.play = button('▶', 'Play', 'space', does.toggle, 'play');
+    this.play = button('▶', 'Play', 'Space', does.toggle, 'play');
     this.speed = h(
       'select',
       { 'aria-label': 'Speed', title: 'Speed', change: () => does.speed(Number(this.speed.value)) },
@@ -102,13 +105,13 @@ export class Panels {
     return h(
       'div',
       { class: 'buttons' },
-      button('«', 'To the beginning', 'Home', does.first),
-      button('‹', 'One event back', '←', does.back),
+      button('«', 'Go to the start', 'Home', does.first),
+      button('‹', 'Previous event', '←', does.back),
       this.play,
-      button('›', 'One event on', '→; at the end, time goes on', does.on),
-      button('»', 'To the end', 'End', does.last),
+      button('›', 'Next event', '→', does.on),
+      button('»', 'Go to the end', 'End', does.last),
       this.speed,
-      button('?', 'Keys', '?', does.keys, 'keys-button'),
+      button('?', 'Keyboard shortcuts', '?', does.keys, 'keys-button'),
       this.place,
       this.clock,
     );
@@ -117,13 +120,13 @@ export class Panels {
   #file() {
     const button = (name, title, click) => h('button', { title, click }, name);
     // The address of a page of the book is not that of a scenario.
-    const share = button('Share', 'The address of this moment', this.does.share);
+    const share = button('Share', 'Get a link to this moment', this.does.share);
     return h(
       'div',
       { class: 'file' },
       this.pieces.layout === 'full' ? share : null,
-      button('Save', 'A file for: raft run FILE', this.does.save),
-      button('Transcript', 'What happened, as text', this.does.transcript),
+      button('Save', 'Download the scenario, for raft run FILE', this.does.save),
+      button('Transcript', 'Download the run as text', this.does.transcript),
       this.said,
     );
   }

@@ -2,10 +2,11 @@
  * The playground: a stage in a page. It puts the pieces together: a rehearsal (rehearsal.js), the
  * playback that says where in it one is (player/playback.js), and what is drawn of that moment.
  *
- *     new Playground(root, { stage, props, text, bug, layout })
+ *     new Playground(root, { stage, props, text, bug, layout, full })
  *
  * `root` is an empty element, `stage` an open module (module.js), `props` the presets, the pieces
  * of source and the table of what acts, `bug` a bug's name or null, `layout` 'full' or 'small'.
+ * A small playground links to the full one if `full` gives its URL.
  */
 
 import { download } from '../drawing/download.js';
@@ -20,7 +21,7 @@ import { returnKeysAfterPointer } from '../drawing/focus.js';
 import { h } from '../drawing/html.js';
 import { Playback } from '../player/playback.js';
 import { ActPanel } from './act_panel.js';
-import { shareMoment } from './address.js';
+import { linkToFull, shareMoment } from './address.js';
 import { withBeginning } from './beginning.js';
 import { Branches } from './branches.js';
 import { Editor } from './editor.js';
@@ -40,14 +41,15 @@ const shortRun = 1500; // events whose diagram can be drawn anew while time goes
 const hurry = 7; // times as fast while nothing is
 
 export class Playground {
-  constructor(root, { stage, props, text, bug = null, layout = 'full' }) {
+  constructor(root, { stage, props, text, bug = null, layout = 'full', full = null }) {
     Object.assign(this, { root, stage, props, layout, choice: null, live: false });
     this.rehearsal = new Rehearsal(stage, () => this.#changed());
     this.#build(stage.catalogue());
+    if (full) this.acts.root.append(linkToFull(full, this));
     this.keys = new Keys(this, layout === 'full' ? document : root);
     returnKeysAfterPointer(root);
     if (layout !== 'full') root.tabIndex = -1; // a click in it, and its keys are heard
-    if (!this.rehearsal.open(text, 'as opened', bug)) this.rehearsal.open('servers 3\n');
+    if (!this.rehearsal.open(text, 'original', bug)) this.rehearsal.open('servers 3\n');
     if (this.rehearsal.text !== text) this.editor.area.value = text;
     new ResizeObserver(() => this.resized()).observe(root);
   }
@@ -85,7 +87,7 @@ export class Playground {
       pick: (what) => this.#pickInDiagram(what),
       seek: (n) => this.goTo(n),
     });
-    this.log = new TextLog(h('div', { class: 'log', 'aria-label': 'Every event' }), {
+    this.log = new TextLog(h('div', { class: 'log', 'aria-label': 'Event list' }), {
       pick: (n) => this.goTo(n),
     });
     this.nodes = new Map(catalogue.nodes.map((node) => [node.name, node.parts]));
@@ -107,6 +109,7 @@ export class Playground {
   #does() {
     return {
       tab: (name) => this.#tabTo(name),
+      panes: () => this.showAllPanes(!this.root.classList.contains('all-panes')),
       play: () => this.play(),
       toggle: () => this.toggle(),
       speed: (speed) => {
@@ -130,8 +133,18 @@ export class Playground {
     this.resized();
   }
 
+  /** On a wide screen, shows every pane at once instead of behind tabs. */
+  showAllPanes(all) {
+    this.root.classList.toggle('all-panes', all);
+    this.panels.panes.textContent = all ? 'Show fewer panes' : 'Show all panes';
+    this.resized();
+  }
+
   resized() {
     if (!this.playback) return;
+    // On a wide screen the actions have a pane of their own, and no tab.
+    const isTabGone = this.root.dataset.tab === 'acts' && this.layout === 'full';
+    if (isTabGone && !this.panels.areTabs) return this.#tabTo('scenario');
     this.diagram.resize();
     this.log.load(this.rehearsal.model, (event) => event.quiet === true);
     this.timeline.paint();
@@ -303,9 +316,9 @@ export class Playground {
     const began = rehearsal.n > rehearsal.beginning;
     const goesOn = rehearsal.atEnd && !plays && !state.violation;
     this.panels.show({
-      caption: state.caption?.text ?? '',
+      caption: (state.caption ?? this.#openingCaption)?.text ?? '',
       now: began ? happened(state.event) : 'Nothing has happened yet. ',
-      more: goesOn ? 'Press play, and time goes on.' : '',
+      more: goesOn ? 'Press Play to keep the simulation running.' : '',
       clock: `${milliseconds(moment.time)} ms`,
       place: `${playback.n} / ${rehearsal.length}`,
       speed: playback.speed,
@@ -314,6 +327,12 @@ export class Playground {
       mistakes: this.#mistakes(state),
     });
     this.root.classList.toggle('is-past', !rehearsal.atEnd);
+  }
+
+  // A caption that comes before anything happens is shown before Play is pressed.
+  get #openingCaption() {
+    const first = this.rehearsal.model.events[this.rehearsal.beginning];
+    return first?.kind === 'caption' ? first : null;
   }
 
   // Those of the text; what a bug has broken is told by its lamp.
@@ -383,6 +402,9 @@ export class Playground {
     else this.play();
   }
   play() {
+    const { n, beginning } = this.rehearsal;
+    // The opening caption is on screen already, so do not pause for it.
+    if (n <= beginning && this.#openingCaption) this.playback.goTo(beginning + 1);
     if (this.rehearsal.atEnd) this.#runOn();
     else this.playback.play();
   }
@@ -427,11 +449,11 @@ export class Playground {
     const { text, bug } = this.rehearsal;
     const command = `raft run ${name}.raft${bug ? ` --bug ${bug}` : ''}`;
     download(`${name}.raft`, bug ? `# ${command}\n${text}` : text);
-    this.panels.tell(`${command} tells the same.`);
+    this.panels.tell(`Saved. To replay it: ${command}`);
   }
   saveTranscript() {
     download('transcript.txt', this.stage.transcript());
-    this.panels.tell('The transcript is saved.');
+    this.panels.tell('Saved transcript.txt.');
   }
 }
 

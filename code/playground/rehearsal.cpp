@@ -82,7 +82,7 @@ std::expected<Statement, Diagnostic> Rehearsal::read(std::string_view line) cons
   return std::unexpected(Diagnostic{.file = file_name,
                                     .line = context.line,
                                     .column = 1,
-                                    .message = "there is nothing to do in this line",
+                                    .message = "this line contains no statement",
                                     .hint = "for example: timeout S1",
                                     .source = std::string(line)});
 }
@@ -121,8 +121,8 @@ std::expected<void, Diagnostic> Rehearsal::perform(const Statement& statement) {
   if (stage().violation()) {
     return std::unexpected(
         mistake_in(statement, file_name,
-                   fmt::format("the run has ended: {} is broken", stage().violation()->invariant),
-                   "go back to a moment before that, and do something else"));
+                   fmt::format("the run has ended: {} is violated", stage().violation()->invariant),
+                   "step back to before the violation to try something else"));
   }
   const StatementOutcome outcome = session_.perform(statement);
   if (outcome.kind == Kind::failed && !statement.tolerant) {

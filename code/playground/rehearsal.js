@@ -50,7 +50,7 @@ export class Rehearsal {
   }
 
   /** Begins with this text. If it cannot be read, what was there stays, and `mistakes` says why. */
-  open(text, label = 'as opened', bug = null) {
+  open(text, label = 'original', bug = null) {
     if (!this.#load(text, bug)) return false;
     this.branch = {label, text, bug, n: 0};
     this.branches = [this.branch];

@@ -83,7 +83,7 @@ export class RingPanel {
   // Over the ghost, where no finger covers it.
   #hintAt({ x, y }) {
     this.hint.hidden = false;
-    this.hint.textContent = this.drag.line ?? 'here it stays where it is';
+    this.hint.textContent = this.drag.line ?? 'no change';
     const { width } = this.ring.room;
     const scale = width / this.ring.size.width;
     const at = { x: x * scale, y: y * scale };

@@ -8,7 +8,7 @@ import { h } from '../drawing/html.js';
 import { networks } from './actions.js';
 
 const mostServers = 9; // as many as the ring has room for, and as there are keys to choose them
-const noRoom = `Here is room for ${mostServers} servers. In the terminal a scenario may have 64.`;
+const noRoom = `This field allows at most ${mostServers} servers. With raft run, you can have 64.`;
 
 export class Settings {
   /** `choose` hears a line for the beginning and what it is called, `act` one for now, `open` a
@@ -20,7 +20,7 @@ export class Settings {
     this.preset = h(
       'select',
       { change: change(({ value }) => value && open(this.scenarios[Number(value)])) },
-      h('option', { value: '' }, 'a scenario …'),
+      h('option', { value: '' }, 'choose…'),
       presets.map(({ name, about }, i) => h('option', { value: i, title: about }, name)),
       byGroup(this.scenarios.slice(presets.length), ({ name, does }, i) =>
         h('option', { value: presets.length + i, title: does }, unhyphened(name)),
@@ -29,7 +29,9 @@ export class Settings {
     this.node = h(
       'select',
       { change: change(({ value }) => choose(`node ${value}`)) },
-      catalogue.nodes.map(({ name }) => h('option', { value: name }, name)),
+      [...Map.groupBy(catalogue.nodes, familyOf)].map(([label, nodes]) =>
+        h('optgroup', { label }, nodes.map(({ name }) => h('option', { value: name }, name))),
+      ),
     );
     this.rule = h('select', {
       change: change(({ value }) => {
@@ -59,7 +61,7 @@ export class Settings {
       'button',
       {
         class: 'dice',
-        title: 'Another seed: another run',
+        title: 'Run again with another random seed',
         'aria-label': 'Another seed',
         click: () => choose(`seed ${(Number(this.seed.value) * 7 + 5) % 1000}`),
       },
@@ -79,12 +81,12 @@ export class Settings {
     this.root = h(
       'div',
       { class: 'settings' },
-      labelled('Begin with', this.preset),
-      labelled('Node', this.node),
-      labelled('without', this.rule),
-      labelled('Servers', this.servers),
-      labelled('Seed', this.seed, this.dice),
-      labelled('Network', this.network),
+      labelled('begin', 'Scenario', this.preset),
+      labelled('node', 'Node', this.node),
+      labelled('without', 'Disable', this.rule),
+      labelled('servers', 'Servers', this.servers),
+      labelled('seed', 'Seed', this.seed, this.dice),
+      labelled('network', 'Network', this.network),
       this.story,
       this.warning,
     );
@@ -102,15 +104,14 @@ export class Settings {
       (one) => one.text === text && (one.does ? one.name : '') === bug,
     );
     this.preset.value = known < 0 ? '' : known;
-    this.preset.options[0].textContent =
-      known < 0 && text.length > 30 ? 'your own' : 'a scenario …';
+    this.preset.options[0].textContent = known < 0 && text.length > 30 ? 'custom' : 'choose…';
     const key = JSON.stringify([node, without, bug, servers, seed, network]);
     if (key === this.key) return;
     this.key = key;
     this.node.value = node;
     const { rules } = this.catalogue.nodes.find(({ name }) => name === node);
     this.rule.replaceChildren(
-      h('option', { value: '' }, rules.length ? 'nothing' : 'no rules yet'),
+      h('option', { value: '' }, rules.length ? 'no rule' : 'no optional rules'),
       ...rules.map((rule) => h('option', { value: rule }, spaced(rule))),
       ...(without.length > 1
         ? [h('option', { value: without.join(' without ') }, without.map(spaced).join(', '))]
@@ -156,13 +157,13 @@ const byGroup = (bugs, optionOf) => {
   );
 };
 
-function labelled(words, ...fields) {
-  return h(
-    'label',
-    { class: `setting-${words.split(' ')[0].toLowerCase()}` },
-    h('span', {}, words),
-    ...fields,
-  );
+function labelled(name, words, ...fields) {
+  return h('label', { class: `setting-${name}` }, h('span', {}, words), ...fields);
+}
+
+function familyOf({ name }) {
+  if (name.startsWith('naive-')) return 'Before Raft (chapter 1)';
+  return name.startsWith('plain-') ? 'Plain Raft (chapters 2 to 6)' : 'Library';
 }
 
 /** "CommitCurrentTermOnly" as words. */
@@ -176,7 +177,7 @@ function networkText({ delay_min: least, delay_max: most, loss, duplication }) {
   const delay = least === most ? `${ms(least)} ms` : `${ms(least)} to ${ms(most)} ms`;
   return (
     delay +
-    (loss ? `, ${loss / 10000} % lost` : '') +
-    (duplication ? `, ${duplication / 10000} % duplicated` : '')
+    (loss ? `, ${loss / 10000}% lost` : '') +
+    (duplication ? `, ${duplication / 10000}% duplicated` : '')
   );
 }

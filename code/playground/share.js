@@ -10,11 +10,16 @@ const decoder = new TextDecoder('utf-8', { fatal: true });
 
 /** "#z=...&bug=..." */
 export async function fragmentOf({ text, bug = null }) {
-  const bytes = encoder.encode(text);
-  const end = bug ? `&bug=${bug}` : '';
-  if (typeof CompressionStream === 'undefined') return `#t=${toBase64(bytes)}${end}`;
-  return `#z=${toBase64(await through(new CompressionStream('deflate-raw'), bytes))}${end}`;
+  if (typeof CompressionStream === 'undefined') return plainFragmentOf({ text, bug });
+  const packed = await through(new CompressionStream('deflate-raw'), encoder.encode(text));
+  return `#z=${toBase64(packed)}${bugField(bug)}`;
 }
+
+/** "#t=...&bug=...": longer, but available synchronously. */
+export const plainFragmentOf = ({ text, bug = null }) =>
+  `#t=${toBase64(encoder.encode(text))}${bugField(bug)}`;
+
+const bugField = (bug) => (bug ? `&bug=${bug}` : '');
 
 /** The { text, bug } in a fragment; { damaged: true } if it was one, and cannot be read any more;
  * null if it speaks of something else. */

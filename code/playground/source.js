@@ -13,7 +13,7 @@ export class Source {
       class: 'source',
       tabindex: 0,
       role: 'region',
-      'aria-label': 'The C++ that has just acted',
+      'aria-label': 'The C++ code that just ran',
     });
     this.shown = null;
   }
@@ -28,9 +28,9 @@ export class Source {
     const spoilt = bug && acting.some(({ part }) => bug.replaces.includes(part));
     const spoilers = spoilt ? bug.parts.map((name) => this.props.pieces[`bug#${name}`]) : [];
     this.root.replaceChildren(
-      ...spoilers.map((piece) => pieceOf({ ...piece, now: true, note: ', a bug' })),
+      ...spoilers.map((piece) => pieceOf({ ...piece, now: true, note: ' (the bug)' })),
       ...acting.map((piece) => {
-        const note = bug?.replaces.includes(piece.part) ? ', as far as it is left' : '';
+        const note = bug?.replaces.includes(piece.part) ? ' (partly replaced by the bug)' : '';
         return pieceOf({ ...piece, note, acted: note ? [] : piece.acted });
       }),
       ...(acting.length ? [] : [nothing()]),
@@ -44,7 +44,7 @@ function pieceOf({ part, file, line, text, now, note, acted = [] }) {
   return h(
     'figure',
     { class: `piece${now ? ' acts-now' : ''}` },
-    h('figcaption', {}, h('strong', {}, part || 'the gate'), `${note} ${file}:${line}`),
+    h('figcaption', {}, h('strong', {}, part || 'Message validation'), `${note} ${file}:${line}`),
     h(
       'pre',
       {},
@@ -64,7 +64,7 @@ const nothing = () =>
   h(
     'p',
     { class: 'hint' },
-    'No rule of Raft has acted yet. Step on, and the C++ that acts appears here.',
+    'Step forward to see the C++ code that handles each event.',
   );
 
 const words = new Set(

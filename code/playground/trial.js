@@ -7,7 +7,7 @@
  * `root` is an element of the book (docs/_ext/trial.py) in which everything stands in its place, in
  * words, before this comes. `data-scenario`, `data-node` and `data-rule` say what is run,
  * `data-speed` how many seconds of its story pass in one, and `data-words` what is meant by
- * "7A=Ada" and "ok". `stage` is an open module (module.js). `yours` hears the scenario that the
+ * "book 7A Ada" and "ok". `stage` is an open module (module.js). `yours` hears the scenario that the
  * reader wants to lead himself, and its node.
  */
 
@@ -112,8 +112,8 @@ export class Trial {
     this.drawn = key;
     const broken = run.broken && n >= run.broken.seq;
     say(this.caption, state.caption?.text ?? '');
-    say(this.play, playing ? 'Pause' : atEnd ? 'Again' : n > opening ? 'Go on' : 'Play');
-    say(this.lamp, broken ? `${run.broken.invariant} is broken` : 'Every promise holds');
+    say(this.play, playing ? 'Pause' : atEnd ? 'Replay' : n > opening ? 'Resume' : 'Play');
+    say(this.lamp, broken ? `${run.broken.invariant} is violated` : 'All invariants hold');
     say(this.verdict, broken ? this.words.without : atEnd ? this.words.with : '');
     this.switch.setAttribute('aria-checked', String(this.on));
     this.root.classList.toggle('is-broken', Boolean(broken));

@@ -12,6 +12,9 @@ in an e-book, and in a book that is made where the playground cannot be.
 
 :node: and :without: choose another node than the scenario's own, as the options of `raft run` do;
 then a rule may break, and what the scenario expects need not happen. :caption: stands below it.
+
+The role {full-playground}`text` links to the stand-alone playground page. In a book that has no
+such page, it is plain text.
 """
 
 import re
@@ -19,7 +22,7 @@ import shutil
 from pathlib import Path
 
 from docutils import nodes
-from sphinx.util.docutils import SphinxDirective
+from sphinx.util.docutils import SphinxDirective, SphinxRole
 
 from made_into import builder
 from recorded import Recorded, RunFailed
@@ -32,7 +35,7 @@ NODE = re.compile(r"^\s*node\s+(\S+)", re.MULTILINE)
 
 def layout_of(argument):
     if argument != "small":
-        raise ValueError("in a page of the book it is small")
+        raise ValueError("the only layout in a book page is 'small'")
     return argument
 
 
@@ -86,6 +89,18 @@ class Playground(SphinxDirective):
         return says
 
 
+class FullPlayground(SphinxRole):
+    def run(self):
+        if not is_live(builder(), self.config):
+            return [nodes.Text(self.text)], []
+        return [nodes.reference("", self.text, refuri=full_url(self.env.docname))], []
+
+
+def full_url(docname):
+    """The URL of the stand-alone playground, relative to this document's page."""
+    return "../" * docname.count("/") + "_static/playground/playground.html"
+
+
 def is_live(made_by, config):
     return made_by.name == "html" and bool(config.playground)
 
@@ -94,16 +109,16 @@ def apology(config):
     """What a page says where the text promises a live cluster, and this book has none."""
     if builder().name != "html" or config.playground:
         return []
-    return [html('<p class="no-playground">This is a recording: the book was made without clang '
-                 "for WebAssembly. For a live cluster, run <code>./learn play</code>, which says "
-                 "what is missing, and then <code>./learn book</code>.</p>")]
+    return [html('<p class="no-playground">This is a recording: the book was built without clang '
+                 "for WebAssembly. For a live cluster, run <code>./learn play</code>, which lists "
+                 "the missing packages, and then <code>./learn book</code>.</p>")]
 
 
 def on_finished(app, problem):
     if problem or app.builder.name != "html":
         return
     if not app.config.playground:
-        print("The playground is not built; in its place the book shows recorded runs.")
+        print("The playground is not built, so the book shows recorded runs instead.")
         return
     made, out = Path(app.config.playground), Path(app.outdir) / "_static/playground"
     out.mkdir(parents=True, exist_ok=True)
@@ -115,5 +130,6 @@ def setup(app):
     # The folder that holds playground.html and embed/, or "" where it is not built.
     app.add_config_value("playground", "", "env")
     app.add_directive("playground", Playground)
+    app.add_role("full-playground", FullPlayground())
     app.connect("build-finished", on_finished)
     return {"parallel_read_safe": True, "parallel_write_safe": True}

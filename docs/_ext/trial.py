@@ -1,13 +1,13 @@
 """The trial directive: one of Raft's rules on trial. A switch leaves it out of a cluster that runs
 in the page, and a client loses what it was promised.
 
-    ```{trial} /diagrams/trials/last-seat.raft
-    :rule: ElectionRestriction
-    :means: Nobody votes for a server that knows less.
-    :line: code/safety/election_restriction.h return candidates_last >= mine;
+    ```{trial} /diagrams/trials/lost-booking.raft
+    :rule: election-restriction
+    :means: Vote only for a candidate whose log is at least as up-to-date as yours.
+    :line: code/plain/safety/raft.h if (!is_up_to_date(request)) grant = false;
     :speed: 1.8
-    7A=Ada: I take the last seat.
-    ok: It is yours.
+    book 7A Ada: Seat 7A, please.
+    ok: Confirmed.
     ...
     without: What broke, and why.
     with: What the rule has done.
@@ -32,14 +32,18 @@ from sphinx.util.docutils import SphinxDirective
 
 import ring
 from made_into import builder
-from playground import apology, is_live
+from playground import apology, full_url, is_live
 from recorded import RunFailed, record
 from replay import after
 from scenario import html
 
 ALWAYS = {"without", "with", "try without", "try with"}
 FOR_A_LINK = ["Switch off one rule of Raft,", "and watch the cluster lose",
-              "what it has promised."]
+              "a confirmed booking."]
+# The same legend as the playground's (code/playground/legend.js).
+LEGEND = ('<p class="log-legend"><span><b>1:command</b> log entry from term 1</span> '
+          "<span><b>1:-</b> a new leader’s empty entry</span> "
+          '<span><b class="is-committed">filled</b> committed</span></p>')
 
 
 class Trial(SphinxDirective):
@@ -58,6 +62,7 @@ class Trial(SphinxDirective):
             lost = self.recorded(Path(absolute), node, words)
             data = {"scenario": scenario, "node": node, "rule": self.options["rule"],
                     "speed": str(self.options.get("speed", 1)),
+                    "full": full_url(self.env.docname),
                     "words": json.dumps(words, ensure_ascii=False)}
             parts = told(words, lost)
             if is_live(builder(), self.config):
@@ -75,9 +80,9 @@ class Trial(SphinxDirective):
                              Path(self.config.scenario_cache), options)
                       for options in ([], ["--node", node, "--without", self.options["rule"]]))
         if all(event.get("met", True) for event in events(lost)):
-            raise RunFailed(f"nothing is lost without {self.options['rule']}")
+            raise RunFailed(f"the scenario also passes without {self.options['rule']}")
         if lacking := (ALWAYS | said(kept) | said(lost)) - words.keys():
-            raise RunFailed(f"what does '{min(lacking)}' mean?")
+            raise RunFailed(f"no text for '{min(lacking)}'; add a line '{min(lacking)}: TEXT'")
         return lost
 
     def live(self, data, lost):
@@ -90,12 +95,13 @@ class Trial(SphinxDirective):
         given = " ".join(f'data-{name}="{escape(value)}"' for name, value in data.items())
         return f"""<div class="raft-trial" {given}>
 <div class="trial-stage">
-<p class="trial-lamp" role="status">Every promise holds</p>
+<p class="trial-lamp" role="status">All invariants hold</p>
 <p class="trial-caption" aria-live="polite">{escape(first["text"])}</p>
 <div class="trial-picture">{ring.drawn(after(lost, first["seq"]))}</div>
+{LEGEND}
 </div>
 <div class="trial-side">
-<ol class="trial-talk" aria-label="What the client and the cluster say"></ol>
+<ol class="trial-talk" aria-label="Client requests and responses"></ol>
 <p class="trial-verdict" role="status"></p>
 <div class="trial-rule">
 <p id="trial-rule">{escape(self.options["means"])}</p>
@@ -106,6 +112,7 @@ rule is</button>
 <div class="trial-buttons">
 <button class="trial-play">Play</button>
 <button class="trial-yours">Now you</button>
+<a href="{data["full"]}">Full playground</a>
 </div>
 </div>
 """
@@ -115,8 +122,8 @@ def told(words, lost):
     captions = [event["text"] for event in events(lost) if event["kind"] == "caption"]
     items = "".join(f"<li>{escape(one)}</li>"
                     for one in (*captions, words["without"], words["with"]))
-    return ('<div class="trial-told"><p>Recorded while this page was made, first without the rule, '
-            f"and at last with it:</p><ol>{items}</ol>{ring.drawn(at_end(lost))}</div>")
+    return ('<div class="trial-told"><p>This is a recording of the run without the rule. The last '
+            f"item says how it ends with the rule.</p><ol>{items}</ol>{ring.drawn(at_end(lost))}</div>")
 
 
 def events(trace):

@@ -93,8 +93,8 @@ inBook('the long run stops where the text speaks of it', 'chapters/06-cluster/ch
 
 inBook('a figure is led step by step, and by its keys', election, still, async (page) => {
   const figure = await figureIn(page);
-  await button(figure, 'One step on').click();
-  assert.match(await told(figure), /S1 stands for election in term 1/);
+  await button(figure, 'Step forward').click();
+  assert.match(await told(figure), /S1 starts an election in term 1/);
   await figure.focus();
   await press(page, 'ArrowRight');
   assert.match(await told(figure), /S2 votes for S1 in term 1/);
@@ -119,7 +119,7 @@ inBook('the captions are stops of the slider', election, still, async (page) => 
 inBook('a finger leads it, too', election, { hasTouch: true, isMobile: true, ...still,
   viewport: { width: 390, height: 800 } }, async (page) => {
   const figure = await figureIn(page);
-  await button(figure, 'One step on').tap();
+  await button(figure, 'Step forward').tap();
   assert.match(await told(figure), /S1 stands/);
   const { x, y, width } = await figure.locator('.bar').boundingBox();
   await page.touchscreen.tap(x + width - 12, y + 11);
@@ -169,10 +169,10 @@ inBook('the C++ that acted is lit in its listing, and the figure leads there', e
   async (page) => {
     const figure = await figureIn(page);
     const lit = async () => (await page.locator('.is-acting').allTextContents()).join();
-    await button(figure, 'One step on').click();
+    await button(figure, 'Step forward').click();
     assert.match(await lit(), /on\(const ElectionTimeout&[^]*role = Candidate/);
     assert.doesNotMatch(await lit(), /if \(leads/);
-    await button(figure, 'One step on').click();
+    await button(figure, 'Step forward').click();
     assert.doesNotMatch(await lit(), /on\(const ElectionTimeout&/);
     await figure.getByRole('link', { name: 'Listing 2.' }).click();
     await page.locator(':target .is-acting[data-acts$="#vote"]').first().waitFor();
@@ -192,7 +192,7 @@ inBook('a rule that is left out is never lit', safety, still,
 
 inBook('a moment is in the address, and an address opens it', election, still, async (page) => {
   const figure = await figureIn(page);
-  await button(figure, 'One step on').click();
+  await button(figure, 'Step forward').click();
   await page.waitForURL(/#scenario-02-election-first-leader@\d+$/);
   const [address, words] = [page.url(), await told(figure)];
   await page.goto('about:blank');
@@ -216,7 +216,7 @@ inBook('a figure becomes a playground at the same moment, and a figure again', e
     const figure = await figureIn(page);
     const tries = button(figure, 'Try it');
     if ((await tries.count()) === 0) return; // made where the playground cannot be
-    await button(figure, 'One step on').click();
+    await button(figure, 'Step forward').click();
     const time = /[\d.]+ ms/.exec(await told(figure))[0];
     await tries.click();
     await button(figure, 'Back to the recorded run').waitFor();

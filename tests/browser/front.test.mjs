@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { inBook, missing, source, stopTime, visit } from './pages.mjs';
+import { inBook, missing, settled, source, stopTime, visit } from './pages.mjs';
 
 const under = join(process.env.RAFT_BUILD ?? join(source, 'build'), 'book/html');
 const file = join(under, 'docs/index.html');
@@ -17,7 +17,7 @@ const cannotRun = [withoutScripts, withoutModules];
 const ready = '.raft-trial[data-state=ready]';
 const scene = (name, options, visitor) =>
   test(name, { skip }, () =>
-    visit(file, { under, clock: !cannotRun.includes(options), ...options }, async (page) => {
+    visit(options.file ?? file, { under, clock: !cannotRun.includes(options), ...options }, async (page) => {
       if (!cannotRun.includes(options)) await page.waitForSelector(ready);
       await visitor(page);
     }),
@@ -34,10 +34,10 @@ const over = (page) => until(page, 'is-over');
 
 scene('a promise breaks within ten seconds, and the page says which and why', {}, async (page) => {
   await until(page, 'is-broken');
-  assert.equal(await page.innerText('.trial-lamp'), 'Leader Completeness is broken');
-  assert.match(await page.innerText('.trial-verdict'), /S5 has never heard of Ada/);
+  assert.equal(await page.innerText('.trial-lamp'), 'Leader Completeness is violated');
+  assert.match(await page.innerText('.trial-verdict'), /S5 was elected without Ada's booking/);
   await over(page);
-  assert.match(await page.innerText('.trial-talk .is-lost'), /^Nobody's/);
+  assert.match(await page.innerText('.trial-talk .is-lost'), /^That seat is free/);
   const seconds = await page.evaluate(() => {
     const { story, opening, speed } = document.querySelector('.raft-trial').trial.playback;
     return (story.length - story.at[opening]) / speed;
@@ -51,15 +51,15 @@ scene('with the rule the client keeps what it was given', {}, async (page) => {
   await page.keyboard.press('Space');
   assert.equal(await rule.getAttribute('aria-checked'), 'true');
   await over(page);
-  assert.equal(await page.innerText('.trial-lamp'), 'Every promise holds');
-  assert.match(await page.locator('.trial-talk li').last().innerText(), /^Yours/);
+  assert.equal(await page.innerText('.trial-lamp'), 'All invariants hold');
+  assert.match(await page.locator('.trial-talk li').last().innerText(), /^You do, Ada/);
 });
 
 scene('"Now you" hands over the same cluster', {}, async (page) => {
   await page.click('.trial-yours');
   await page.waitForSelector('.raft-playground[data-state=ready]');
   const text = await page.inputValue('.editor textarea');
-  assert.match(text, /^node safety without ElectionRestriction$/m);
+  assert.match(text, /^node plain-safety without election-restriction$/m);
   assert.equal(await page.locator('.ring .leader').count(), 1);
   await page.keyboard.press('1');
   await page.keyboard.press('c');
@@ -67,6 +67,105 @@ scene('"Now you" hands over the same cluster', {}, async (page) => {
     document.querySelector('.editor textarea').value.endsWith('crash S1\n'),
   );
 });
+
+const fiveMinutes = join(under, 'docs/five-minutes.html');
+const laptop = { width: 1366, height: 768 };
+const phone = { width: 390, height: 844 };
+const still = { reducedMotion: 'reduce' };
+
+scene('the first screen says Raft and explains the log entries', { viewport: laptop },
+  async (page) => {
+    assert.match(await page.title(), /Raft/);
+    for (const [selector, words] of [['h1', /Raft/], ['.log-legend', /term 1\s+1:-\s+a new/]]) {
+      const element = page.locator(`article ${selector}`);
+      assert.match(await element.innerText(), words);
+      const { y, height } = await element.boundingBox();
+      assert.ok(y >= 0 && y + height <= laptop.height, `${selector} ends at ${y + height}`);
+    }
+  });
+
+/** Clicks servers and action buttons by name, as a reader does. */
+async function follow(page, steps) {
+  await page.click('.trial-yours');
+  await page.waitForSelector('.raft-playground[data-state=ready]');
+  for (const step of steps) {
+    await settled(page);
+    if (/^S\d$/.test(step)) await page.click(`.raft-playground .disc[data-name=${step}]`);
+    else await page.locator('.acts').getByRole('button', { name: step, exact: true }).click();
+  }
+  await settled(page);
+}
+
+for (const { name, path, line, steps, candidate } of [
+  { name: 'the front page', path: file, line: 'if (!is_up_to_date(request)) grant = false;',
+    steps: ['S5', 'Restart', 'Time out', 'Deliver all'], candidate: 'S5' },
+  { name: 'the five minutes', path: fiveMinutes, line: 'log = saved.log;',
+    steps: ['S2', 'Crash', 'Restart', 'Heal', 'S3', 'Time out', 'Deliver all'], candidate: 'S3' },
+]) {
+  const options = { file: path, clock: false, ...still };
+
+  scene(`${name}: the switch restores the struck-out line and the booking`,
+    { file: path, ...still }, async (page) => {
+      const code = page.locator('.trial-rule code');
+      const decoration = () => code.evaluate((one) => getComputedStyle(one).textDecorationLine);
+      assert.equal(await code.innerText(), line);
+      assert.equal(await decoration(), 'line-through');
+      await page.click('.trial-play');
+      await over(page);
+      assert.equal(await page.innerText('.trial-lamp'), 'Leader Completeness is violated');
+      await page.click('.trial-switch');
+      assert.equal(await decoration(), 'none');
+      await over(page);
+      assert.match(await page.innerText('.trial-verdict'), /Ada keeps her seat/);
+    });
+
+  for (const viewport of [laptop, phone]) {
+    scene(`${name}: at ${viewport.width} pixels its steps light the violated lamp`,
+      { ...options, viewport }, async (page) => {
+        await follow(page, steps);
+        const task = await page.innerText('.telling');
+        assert.match(task, new RegExp(steps.join('.*')), 'these are the steps that it asks for');
+        assert.match(await page.innerText('.report h2'), new RegExp(`violated by ${candidate}`));
+        const lamps = page.locator('.lamps [data-lamp]:visible');
+        assert.deepEqual(await lamps.allInnerTexts(), ['Leader Completeness']);
+        const { x, width } = await lamps.boundingBox();
+        assert.ok(x >= 0 && x + width <= viewport.width, `from ${x} to ${x + width}`);
+      });
+  }
+
+  scene(`${name}: with the rule, the same steps do not elect ${candidate}`, options,
+    async (page) => {
+      await page.click('.trial-switch');
+      await follow(page, steps);
+      assert.equal(await page.locator('.lamps .broken').count(), 0);
+      assert.equal(await page.locator(`.ring .candidate [data-name=${candidate}]`).count(), 1);
+    });
+
+  scene(`${name} links to the full playground`, options, async (page) => {
+    await page.getByRole('link', { name: 'Full playground', exact: true }).click();
+    await page.waitForSelector('.raft-playground[data-layout=full][data-state=ready]');
+  });
+}
+
+scene('a small playground opens in the full one, with what the reader did',
+  { clock: false, ...still }, async (page) => {
+    await follow(page, ['S5', 'Restart']);
+    const shown = async () =>
+      [await page.inputValue('.editor textarea'), await page.textContent('.place')];
+    const before = await shown();
+    await page.getByRole('link', { name: 'Open in the full playground' }).click();
+    await page.waitForSelector('.raft-playground[data-layout=full][data-state=ready]');
+    assert.deepEqual(await shown(), before);
+  });
+
+for (const name of ['full playground', 'Open in the full playground']) {
+  test(`the playground's manual has the link "${name}"`, { skip }, () =>
+    visit(join(under, 'docs/playground.html'), { under }, async (page) => {
+      await page.locator('.figure').scrollIntoViewIfNeeded();
+      await page.getByRole('link', { name, exact: true }).click();
+      await page.waitForSelector('.raft-playground[data-layout=full][data-state=ready]');
+    }));
+}
 
 scene('who wants nothing to move starts it himself', { reducedMotion: 'reduce' }, async (page) => {
   await page.clock.runFor(3000);
@@ -117,7 +216,7 @@ scene('at 200 % it begins when the cluster is in sight, and shares a screen with
 
 async function tellsIt(page) {
   await page.locator('.trial-told').waitFor();
-  assert.match(await page.innerText('.trial-told'), /had promised her is gone/);
+  assert.match(await page.innerText('.trial-told'), /S5 was elected without Ada's booking/);
   assert.equal(await page.locator('.raft-trial svg:visible').count(), 2);
   assert.equal(await page.locator('.raft-trial button:visible').count(), 0);
 }

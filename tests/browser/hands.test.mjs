@@ -30,13 +30,13 @@ async function playsAfterChoosing(page) {
   await page.mouse.click(x, y);
   assert.equal(await page.locator('.ring .selected').count(), 1);
   assert.ok(await plays(page), 'a server by the pointer');
-  await page.click('.buttons [aria-label="To the beginning"]');
+  await page.click('.buttons [aria-label="Go to the start"]');
   assert.ok(await plays(page), 'a button by the pointer');
-  await page.click('[title^="Keys"]');
+  await page.click('[title^="Keyboard"]');
   await press(page, 'Escape');
   await page.waitForSelector('.sheet', { state: 'hidden' });
   // The browser gives the focus back a moment later.
-  await page.waitForFunction(() => !document.activeElement?.closest('.sheet, [title^="Keys"]'));
+  await page.waitForFunction(() => !document.activeElement?.closest('.sheet, [title^="Keyboard"]'));
   assert.ok(await plays(page), 'the sheet of keys, opened by the pointer');
   await page.locator('.disc[data-name=S2]').focus();
   assert.equal(await plays(page), false, 'what was reached with Tab keeps the space bar');

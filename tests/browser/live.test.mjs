@@ -107,7 +107,7 @@ test('the picture can be held, and looked at', { skip }, async () => {
   assert.equal(await page.evaluate(() => window.live.n), held - 1);
   assert.deepEqual(await faultsOf(page), []);
   await page.click('#ring .disc');
-  assert.match(await page.textContent('#details'), /committed up to/);
+  assert.match(await page.textContent('#details'), /commit index/);
   await page.click('#hold');
   assert.equal(await page.textContent('#hold'), 'Hold');
 });

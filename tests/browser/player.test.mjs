@@ -69,13 +69,13 @@ scene('one caption on and back', {}, async (page) => {
   await press(page, 'p');
   assert.match(await textOf(page, '#caption'), /^\(a\)/);
   await page.click('#caption-back');
-  assert.match(await textOf(page, '#caption'), /Press play/);
+  assert.match(await textOf(page, '#caption'), /Press Play/);
 });
 
 scene('to the beginning, to the end, to the violation', {}, async (page) => {
   await press(page, 'End');
   assert.equal(await event(page), 230);
-  assert.match(await textOf(page, '#caption'), /Leader Completeness is broken/);
+  assert.match(await textOf(page, '#caption'), /Leader Completeness is violated/);
   await press(page, 'Home');
   assert.equal(await event(page), 5);
   await press(page, 'v');
@@ -83,7 +83,7 @@ scene('to the beginning, to the end, to the violation', {}, async (page) => {
   await page.click('#first');
   await page.click('#verdict');
   assert.equal(await event(page), 229);
-  assert.match(await textOf(page, '#details'), /Leader Completeness is broken/);
+  assert.match(await textOf(page, '#details'), /Leader Completeness is violated/);
   await page.click('#last');
   assert.equal(await event(page), 230);
 });
@@ -138,19 +138,19 @@ scene('a server, an entry and a message tell about themselves', { hash: '#135' }
   assert.match(await textOf(page, '#details'), /S2, follower, term 2/);
   await page.locator('.ring .disc[data-name=S1]').focus();
   await press(page, 'Enter');
-  assert.match(await textOf(page, '#details'), /S1, candidate, term 3[^]*votes for it\s*S1/);
+  assert.match(await textOf(page, '#details'), /S1, candidate, term 3[^]*votes granted\s*S1/);
   await page.locator('.ring .cell').first().click();
   assert.match(await textOf(page, '#details'), /^Entry 1:x=1 at #1/);
   for (let step = 0; step < 3; ++step) await stepOn(page);
   await page.locator('.ring .message .reach').first().click({ force: true });
   assert.match(await textOf(page, '#details'), /RequestVote, S1 to S/);
   await press(page, 'Escape');
-  assert.match(await textOf(page, '#details'), /^Choose a server/);
+  assert.match(await textOf(page, '#details'), /^Select a server/);
 });
 
 scene('an event lights up what led to it, everywhere', { hash: '#178' }, async (page) => {
   await press(page, 'i');
-  assert.match(await textOf(page, '#details'), /S1 commits up to #1[^]*Because[^]*S1 <- S2/);
+  assert.match(await textOf(page, '#details'), /S1 commits up to #1[^]*Causes[^]*S1 <- S2/);
   assert.ok((await page.locator('.ring .server.lit').count()) >= 3);
   assert.ok((await page.locator('#diagram .arrow.lit').count()) >= 3);
   assert.ok((await page.locator('#log .row.lit').count()) >= 2);
@@ -172,8 +172,8 @@ scene(
 
 scene('the log goes along, and a line can be chosen', { hash: '#140' }, async (page) => {
   assert.equal(await textOf(page, '#log .current .what'), 'saves term 3, a vote for S1');
-  await page.locator('#log .row', { hasText: 'stands for election in term 3' }).click();
-  assert.match(await textOf(page, '#now'), /S1 stands for election in term 3/);
+  await page.locator('#log .row', { hasText: 'starts an election in term 3' }).click();
+  assert.match(await textOf(page, '#now'), /S1 starts an election in term 3/);
   await page.locator('#log').focus();
   await press(page, 'ArrowDown');
   await page.waitForFunction(() =>
@@ -299,7 +299,7 @@ scene(
     assert.equal(await textOf(page, 'h1'), 'Figure 8, without the rule');
     assert.match(
       await textOf(page, '#told'),
-      /S1 stands for election in term 1[^]*Leader Completeness is broken/,
+      /S1 starts an election in term 1[^]*Leader Completeness is violated/,
     );
     assert.ok(!(await page.locator('#play').isVisible()));
   },

@@ -18,6 +18,7 @@ import {
   press,
   settled,
   source,
+  stopTime,
   visit,
 } from './pages.mjs';
 
@@ -69,15 +70,95 @@ scene(
   'it opens with the first scenario at its beginning, and plays it',
   { scenario: null },
   async (page) => {
-    assert.match(await text(page), /title "The first leader"/);
-    assert.equal(await page.locator('.ring .server').count(), 3);
+    assert.match(await text(page), /title "A booking survives a crash"/);
+    assert.equal(await page.locator('.ring .server').count(), 5);
+    assert.match(await page.innerText('.telling'), /^Five servers run Raft/);
     await page.click('.begin');
     await page.waitForFunction(() =>
-      document.querySelector('.telling').textContent.includes('have not voted'),
+      document.querySelector('.telling').textContent.includes('S1 is the leader'),
     );
     await press(page, 'Space');
   },
 );
+
+const laptop = { width: 1366, height: 768 };
+const phone = { width: 390, height: 844 };
+const shownLamps = (page) => page.locator('.lamps [data-lamp]:visible').allInnerTexts();
+const shownPanes = (page) =>
+  page.locator('.panel:visible').evaluateAll((panes) => panes.map((pane) => pane.dataset.panel));
+
+scene('it opens on a complete Raft, with two panes, five lamps and a legend',
+  { scenario: null, viewport: laptop }, async (page) => {
+    assert.match(await page.innerText('h1'), /Raft/);
+    assert.equal(await page.inputValue('.setting-node select'), 'plain-membership');
+    assert.deepEqual(await shownPanes(page), ['acts', 'scenario']);
+    assert.equal((await shownLamps(page)).length, 5);
+    assert.match(await page.locator('.log-legend:visible').innerText(), /1:-\s+a new leader/);
+    await page.getByRole('button', { name: 'Show all 11' }).click();
+    assert.equal((await shownLamps(page)).length, 11);
+    await page.getByRole('button', { name: 'Show all panes' }).click();
+    assert.deepEqual(await shownPanes(page), ['acts', 'scenario', 'source', 'diagram']);
+    await page.getByRole('button', { name: 'Show fewer panes' }).click();
+    await page.getByRole('tab', { name: 'Events' }).click();
+    assert.deepEqual(await shownPanes(page), ['acts', 'events']);
+  });
+
+scene('messages are in flight within half a second of Play',
+  { scenario: null, clock: true, reducedMotion: 'no-preference' }, async (page) => {
+    await stopTime(page);
+    await page.click('.begin');
+    await page.clock.runFor(500);
+    assert.equal(await page.locator('.ring .message').count(), 4);
+  });
+
+// One of the paper's five properties, and one of the invariants that are hidden at first.
+for (const [preset, invariant] of [
+  ['Figure 8, without the rule', 'Leader Completeness'],
+  ['votes twice', 'Vote Stability'],
+]) {
+  for (const viewport of [phone, laptop]) {
+    scene(`at ${viewport.width} pixels a violation of ${invariant} is among the lamps shown`,
+      { scenario: null, viewport }, async (page) => {
+        await page.selectOption('.setting-begin select', { label: preset });
+        const row = await page.locator('.lamps').boundingBox();
+        await press(page, 'End');
+        const shown = await shownLamps(page);
+        assert.ok(shown.includes(invariant), shown.join());
+        assert.ok(!shown.includes('All invariants hold'), shown.join());
+        const { x, width } = await page.locator('.lamps .broken').boundingBox();
+        assert.ok(x >= 0 && x + width <= viewport.width, `from ${x} to ${x + width}`);
+        assert.equal((await page.locator('.lamps').boundingBox()).height, row.height);
+      });
+  }
+}
+
+scene('a plain node disables one rule at a time, and shows its own code', {}, async (page) => {
+  const nodeLine = async () => (await lines(page))[1];
+  await page.selectOption('.setting-without select', 'Durability');
+  await page.selectOption('.setting-node select', 'plain-safety');
+  assert.equal(await nodeLine(), 'node plain-safety');
+  for (const rule of ['persist-log', 'election-restriction']) {
+    await page.selectOption('.setting-without select', rule);
+    assert.equal(await nodeLine(), `node plain-safety without ${rule}`);
+  }
+  await page.getByRole('tab', { name: 'C++' }).click();
+  await press(page, 'End');
+  assert.match(await page.innerText('.source'), /code\/plain\/safety\/raft.h:\d+/);
+  assert.doesNotMatch(await page.innerText('.source'), /code\/(?!plain)/);
+  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await page.fill('.editor textarea', 'node plain-safety without persist-log without persist-vote');
+  await page.locator('.mistakes', { hasText: 'only one rule at a time' }).waitFor();
+  assert.equal(await page.inputValue('.setting-without select'), 'election-restriction');
+});
+
+scene('every preset runs to its end', { scenario: null }, async (page) => {
+  const names = await page.locator('.setting-begin select > option').allTextContents();
+  for (const label of names.slice(1)) {
+    await page.selectOption('.setting-begin select', { label });
+    assert.equal(await page.locator('.setting-begin :checked').textContent(), label);
+    assert.equal(await page.locator('.mistakes li').count(), 0, label);
+  }
+});
 
 scene('each key of a server writes its line', {}, async (page) => {
   await press(page, 'End', '2');
@@ -139,9 +220,9 @@ scene(
     await says(page, 'propose S1 colour=blue');
     await page.click('.propose button:has-text("Read")');
     await says(page, 'propose S1 "get colour"');
-    await page.selectOption('.propose [aria-label="Its disk"]', 'stuck');
+    await page.selectOption('.propose [aria-label="Set the disk behavior"]', 'stuck');
     await says(page, 'disk S1 stuck');
-    await page.selectOption('.propose [aria-label="Its clock"]', 'x0.5');
+    await page.selectOption('.propose [aria-label="Set the clock behavior"]', 'x0.5');
     await says(page, 'clock S1 x0.5');
     await page.click('.one-way summary');
     await page.click('.one-way button:has-text("S1 → S2")');
@@ -203,7 +284,7 @@ scene(
     await press(page, '1', 'c');
     await says(page, 'crash S1');
     assert.equal((await state(page)).branches, 2);
-    await page.click('.branches button:has-text("as opened")');
+    await page.click('.branches button:has-text("original")');
     assert.equal(await text(page), elected);
     await page.click('.branches .forget');
     assert.equal((await state(page)).branches, 1);
@@ -216,7 +297,7 @@ scene('steps go back and on, and at the end time goes on', glides, async (page) 
   const { length } = await state(page);
   await press(page, 'ArrowLeft');
   assert.ok((await state(page)).n < length);
-  await page.click('[aria-label="One event on"]');
+  await page.click('[aria-label="Next event"]');
   await page.waitForFunction(
     (n) => document.querySelector('.raft-playground').playground.rehearsal.n === n,
     length,
@@ -268,7 +349,7 @@ scene('the choices above write themselves into the text', {}, async (page) => {
     ['servers 5', 'node safety without Durability', 'seed 12'],
   );
   await press(page, 'Escape', 'End');
-  await page.selectOption('.setting-network select', { label: 'loses 1 in 10' });
+  await page.selectOption('.setting-network select', { label: '10% loss' });
   assert.equal(await last(page), 'network delay 5..15ms loss 10% duplicate 0%');
 });
 
@@ -332,6 +413,7 @@ scene('a run with a bug is shared and saved with its name', {}, async (page) => 
 
 scene('the C++ that has just acted is shown', {}, async (page) => {
   await page.click('.number[data-line="4"]');
+  await page.getByRole('tab', { name: 'C++' }).click();
   assert.match(await page.innerText('.source'), /Election code\/election\/election.h:\d+/);
   assert.match(await page.innerText('.source'), /void on\(const ElectionTimeout&, auto& node\)/);
 });
@@ -340,13 +422,13 @@ scene('an address that is damaged is not taken for none', { scenario: null }, as
   const damaged = '#z=q1YqSy0q';
   await page.evaluate((hash) => location.replace(hash), damaged);
   await page.waitForSelector('.warning');
-  assert.match(await page.innerText('.warning'), /cannot be read[^]*What was here stays/);
+  assert.match(await page.innerText('.warning'), /cannot be read[^]*The current scenario stays open/);
   await page.selectOption('.setting-begin select', { label: 'Partition' });
   assert.ok(!(await page.isVisible('.warning')), 'the reader goes on');
   await visit(playground, { hash: damaged }, async (other) => {
     await other.waitForSelector('.raft-playground[data-state=ready]');
-    assert.match(await other.innerText('.warning'), /cannot be read[^]*This is another one/);
-    assert.match(await text(other), /title "The first leader"/);
+    assert.match(await other.innerText('.warning'), /cannot be read[^]*The default scenario is shown/);
+    assert.match(await text(other), /title "A booking survives a crash"/);
   });
 });
 
@@ -443,7 +525,7 @@ scene('the light can be changed', {}, async (page) => {
 test('without JavaScript the first scenario is there as picture and text', { skip }, async () => {
   await visit(playground, { javaScriptEnabled: false }, async (page) => {
     assert.ok(await page.isVisible('.recorded svg'));
-    assert.match(await page.innerText('.recorded pre'), /S1  stands for election/);
+    assert.match(await page.innerText('.recorded pre'), /S1  starts an election/);
   });
 });
 

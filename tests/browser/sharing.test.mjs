@@ -62,7 +62,7 @@ inBook('a moment of a figure, and what the reader has made of it',
     assert.match(await figure.locator('textarea').inputValue(), /crash S3\n$/);
   });
 
-const saysSo = (page) => page.getByRole('alert').filter({ hasText: 'damaged' }).waitFor();
+const saysSo = (page) => page.getByRole('alert').filter({ hasText: 'link is invalid' }).waitFor();
 for (const hash of ['#%E0%A4%A', '#12&on=m9999'])
   inPlayer(`the player says that ${hash} is damaged`, { scenario, hash }, saysSo);
 inPlayground('so does the playground', { hash: `${hashOf(elected)}&at=9999` }, saysSo);

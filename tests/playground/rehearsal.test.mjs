@@ -39,7 +39,7 @@ test('what is done in the past forks the run, and the old future is kept', () =>
   assert.equal(rehearsal.text, 'servers 3\nnode raft\n\ntimeout S1\ncrash S1\n');
   assert.deepEqual(
     rehearsal.branches.map(({ label }) => label),
-    ['as opened', 'crash S1'],
+    ['original', 'crash S1'],
   );
   rehearsal.switchTo(rehearsal.branches[0]);
   assert.equal(rehearsal.text, elected);
@@ -117,7 +117,7 @@ test('a broken invariant ends the run, and the text expects it', () => {
   assert.equal(rehearsal.violation.invariant, 'Vote Stability');
   assert.match(rehearsal.text, /expect violation "Vote Stability"\n$/);
   assert.equal(rehearsal.act('heal'), false);
-  assert.match(stage.stage().violation.report, /What the paper says/);
+  assert.match(stage.stage().violation.report, /The property:/);
 });
 
 test('a message of the past has the name by which it can be delivered there', () => {

@@ -6,13 +6,14 @@ import { test } from 'node:test';
 import { runOf } from '../../code/playground/trial_run.js';
 import { openStage, root } from './stage.mjs';
 
-const scenario = readFileSync(join(root, 'diagrams/trials/last-seat.raft'), 'utf8');
-const tried = async (rule) => runOf(await openStage(), { scenario, node: 'safety', rule });
+const scenario = readFileSync(join(root, 'diagrams/trials/lost-booking.raft'), 'utf8');
+const node = 'plain-safety';
+const tried = async (rule) => runOf(await openStage(), { scenario, node, rule });
 const said = ({ talk }) => talk.map(({ by, text }) => `${by}: ${text}`);
-const asked = ['client: 7A=Ada', 'cluster: ok', 'client: get 7A'];
+const asked = ['client: book 7A Ada', 'cluster: ok', 'client: get 7A'];
 
 test('without the rule a promise breaks, and then the client loses what it was given', async () => {
-  const run = await tried('ElectionRestriction');
+  const run = await tried('election-restriction');
   assert.equal(run.broken.invariant, 'Leader Completeness');
   assert.equal(run.kept, false);
   assert.deepEqual(said(run), [...asked, 'cluster: nothing']);
@@ -27,6 +28,6 @@ test('with the rule every promise is kept', async () => {
 });
 
 test('the same trial is always the same run', async () => {
-  const [one, other] = [await tried('ElectionRestriction'), await tried('ElectionRestriction')];
+  const [one, other] = [await tried('election-restriction'), await tried('election-restriction')];
   assert.deepEqual(one.model.events, other.model.events);
 });
