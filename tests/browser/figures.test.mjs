@@ -13,7 +13,7 @@ const slugs = readdirSync(join(source, 'chapters'));
 const chapters = slugs.map((slug) => `chapters/${slug}/chapter.html`);
 const election = 'chapters/02-election/chapter.html';
 const safety = 'chapters/04-safety/chapter.html';
-const first = '#scenario-02-election-first-leader';
+const first = '#scenario-02-election-basic-election';
 const still = { reducedMotion: 'reduce' };
 
 /** Brings the figure in the element `id` into sight, and waits until it is there. */
@@ -74,6 +74,22 @@ for (const chapter of ['01-background', '03-replication']) {
   }
 }
 
+for (const [width, height] of [[1366, 768], [390, 800]]) {
+  inBook(`Figure 8 has its logs in aligned rows at ${width} pixels`, safety,
+    { viewport: { width, height }, ...still }, async (page) => {
+      const figure = await figureIn(page, '#scenario-04-safety-figure-8-checked');
+      await figure.focus();
+      await press(page, 'End');
+      const rows = await figure.locator('.ring .strip').evaluateAll((strips) =>
+        strips.map((strip) => strip.firstElementChild.getBoundingClientRect().toJSON()));
+      assert.equal(rows.length, 5);
+      for (let i = 1; i < rows.length; ++i) {
+        assert.ok(Math.abs(rows[i].left - rows[0].left) < 2, `row ${i} starts at ${rows[i].left}`);
+        assert.ok(rows[i].top > rows[i - 1].top + 10, `row ${i} is below row ${i - 1}`);
+      }
+    });
+}
+
 inBook('nothing in a figure leads to another page', election, {}, async (page) => {
   assert.equal(await page.locator('.scenario a[target]').count(), 0);
 });
@@ -82,10 +98,10 @@ inBook('the long run stops where the text speaks of it', 'chapters/06-cluster/ch
   async (page) => {
     const figure = await figureIn(page, '.guided');
     const told = page.locator('.guided [aria-current]');
-    await page.getByRole('link', { name: 'S6 joins.' }).click();
-    assert.match(await told.innerText(), /^S6 joins/);
+    await page.getByRole('link', { name: 'S6 becomes a voter' }).click();
+    assert.match(await told.innerText(), /^S6 becomes a voter/);
     await button(figure, 'Play').click();
-    await told.filter({ hasText: 'the list of six' }).waitFor();
+    await told.filter({ hasText: 'S1 is removed' }).waitFor();
     await button(figure, 'Play').waitFor(); // it stands still again
   });
 
@@ -99,9 +115,9 @@ inBook('a figure is led step by step, and by its keys', election, still, async (
   await press(page, 'ArrowRight');
   assert.match(await told(figure), /S2 votes for S1 in term 1/);
   await press(page, 'ArrowLeft');
-  assert.match(await told(figure), /S1 stands/);
+  assert.match(await told(figure), /S1 starts an election/);
   await press(page, 'End');
-  assert.match(await figure.locator('.is-on').innerText(), /^Three of three votes/);
+  assert.match(await figure.locator('.is-on').innerText(), /^S1 sends heartbeats/);
   assert.ok(page.url().includes(election)); // and not the next page of the book
 });
 
@@ -113,14 +129,14 @@ inBook('the captions are stops of the slider', election, still, async (page) => 
   const slider = await figure.locator('.bar').boundingBox();
   const mark = await figure.locator('.mark').last().boundingBox();
   await page.mouse.click(mark.x + mark.width / 2 + 3, slider.y + slider.height / 2 + 3);
-  assert.match(await figure.locator('.is-on').innerText(), /^Three of three votes/);
+  assert.match(await figure.locator('.is-on').innerText(), /^S1 sends heartbeats/);
 });
 
 inBook('a finger leads it, too', election, { hasTouch: true, isMobile: true, ...still,
   viewport: { width: 390, height: 800 } }, async (page) => {
   const figure = await figureIn(page);
   await button(figure, 'Step forward').tap();
-  assert.match(await told(figure), /S1 stands/);
+  assert.match(await told(figure), /S1 starts an election/);
   const { x, y, width } = await figure.locator('.bar').boundingBox();
   await page.touchscreen.tap(x + width - 12, y + 11);
   assert.match(await told(figure), /31\.0 ms/);
@@ -138,7 +154,7 @@ inBook('it plays while it is in sight', election, { clock: true }, async (page) 
 inBook('who wants nothing to move goes from event to event', election, still, async (page) => {
   const figure = await figureIn(page);
   await figure.locator('.figure-now').evaluate((now) => {
-    new MutationObserver(() => (window.stood ||= now.textContent.includes('S1 stands')))
+    new MutationObserver(() => (window.stood ||= now.textContent.includes('S1 starts an election')))
       .observe(now, { childList: true, characterData: true, subtree: true });
   });
   await button(figure, 'Play').click();
@@ -170,21 +186,22 @@ inBook('the C++ that acted is lit in its listing, and the figure leads there', e
     const figure = await figureIn(page);
     const lit = async () => (await page.locator('.is-acting').allTextContents()).join();
     await button(figure, 'Step forward').click();
-    assert.match(await lit(), /on\(const ElectionTimeout&[^]*role = Candidate/);
-    assert.doesNotMatch(await lit(), /if \(leads/);
+    assert.match(await lit(), /role = Role::candidate/);
+    assert.doesNotMatch(await lit(), /role = Role::leader/);
     await button(figure, 'Step forward').click();
-    assert.doesNotMatch(await lit(), /on\(const ElectionTimeout&/);
+    assert.doesNotMatch(await lit(), /role = Role::candidate/);
     await figure.getByRole('link', { name: 'Listing 2.' }).click();
-    await page.locator(':target .is-acting[data-acts$="#vote"]').first().waitFor();
+    await page.locator(':target .is-acting[data-acts$="#handle_request_vote"]').first().waitFor();
   });
 
 inBook('a rule that is left out is never lit', safety, still,
   async (page) => {
-    for (const [name, acts] of [['figure-8', true], ['figure-8-without', false]]) {
+    for (const [name, acts] of [['restriction-on', true], ['restriction-off', false]]) {
       const figure = await figureIn(page, `#scenario-04-safety-${name}`);
       const wasLit = await figure.evaluate((root) => Array.from({ length: 60 }).some(() => {
         root.querySelector('.figure-on').click();
-        return document.querySelector('.is-acting[data-part=CommitCurrentTermOnly]');
+        return [...document.querySelectorAll('.is-acting')].some((line) =>
+          line.textContent.includes('rule: election-restriction'));
       }));
       assert.equal(wasLit, acts, name);
     }
@@ -193,7 +210,7 @@ inBook('a rule that is left out is never lit', safety, still,
 inBook('a moment is in the address, and an address opens it', election, still, async (page) => {
   const figure = await figureIn(page);
   await button(figure, 'Step forward').click();
-  await page.waitForURL(/#scenario-02-election-first-leader@\d+$/);
+  await page.waitForURL(/#scenario-02-election-basic-election@\d+$/);
   const [address, words] = [page.url(), await told(figure)];
   await page.goto('about:blank');
   await page.goto(address);
@@ -223,7 +240,7 @@ inBook('a figure becomes a playground at the same moment, and a figure again', e
     assert.equal(await figure.locator('.raft-playground .clock').innerText(), time);
     await figure.locator('.raft-playground').getByRole('button', { name: 'Deliver all' }).click();
     await button(figure, 'Back to the recorded run').click();
-    assert.match(await told(figure), /S1 stands/);
+    assert.match(await told(figure), /S1 starts an election/);
     assert.equal(await figure.locator('.raft-playground').isVisible(), false);
   });
 
