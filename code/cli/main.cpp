@@ -21,33 +21,48 @@ namespace {
 // ---- the words of the help
 
 constexpr const char* about =
-    R"(Raft, built chapter by chapter, that you can run, break and watch.)";
+    R"(Run Raft clusters in a simulator, inject faults, and check the results.)";
 
-constexpr const char* examples = R"(Begin with these:
-  raft demo 2                          five servers elect a leader
-  raft run diagrams/02-election/first-leader.raft
-                                       run a scenario, and see what each server does
-  raft shell                           lead a cluster by hand, line by line
-  raft matrix                          leave out each rule, and see what breaks
-  raft campaign                        a thousand runs full of trouble: does any fail?
-  raft explore --node safety --without ElectionRestriction
-                                       visit every state, until one is wrong
-  raft bugs                            known bugs of Raft, alive
+constexpr const char* examples =
+    R"(A scenario is a text file that scripts a run: timeouts, messages, crashes and
+the expected results. A node is the version of Raft that the simulated servers
+run. A rule is a part of a node that you can disable, to see why Raft needs it.
+The plain-* nodes run the code that chapters 2 to 5 explain.
 
-'raft COMMAND --help' explains a command, with examples.
-Exit codes: 0 success; 1 a violation was found; 2 bad input; 3 undecided at the
-search limit; 4 the program failed, for example by running out of memory.)";
+Start with these, in the root of the repository:
+  raft demo 2
+      Watch five servers elect a leader.
+  raft run diagrams/02-election/basic-election.raft
+      Run a scenario and show what each server does.
+  raft shell --node plain-safety
+      Control a cluster yourself, one statement at a time.
+  raft explore --node plain-safety --without election-restriction
+      Disable a rule and find the shortest run that loses a committed entry.
+  raft campaign --node plain-membership --seeds 100
+      Test the plain Raft with 100 random runs full of faults.
+  raft nodes
+      List the nodes and their rules.
+
+'raft COMMAND --help' describes a command and gives examples.
+
+Exit codes:
+  0    Success.
+  1    A violation was found.
+  2    The input is not valid.
+  3    A search reached its limit without a verdict.
+  4    The program failed, for example by running out of memory.
+  130  The command was interrupted.)";
 
 void add_commands(CLI::App& app, Chosen& chosen) {
   app.footer(examples);
   app.require_subcommand(0, 1);
   app.fallthrough();
-  app.get_formatter()->column_width(28);
+  app.get_formatter()->column_width(25);
   app.get_formatter()->label("REQUIRED", "");
   app.get_formatter()->label("TEXT", "");
-  app.get_formatter()->label("Positionals", "What it takes");
+  app.get_formatter()->label("Positionals", "Arguments");
   app.get_formatter()->label("SUBCOMMAND", "COMMAND");
-  app.get_formatter()->label("Subcommands", "Commands");
+  app.group("Commands");  // inherited by each command, as its heading in the help
   app.set_help_flag("-h,--help", "Show this help");
   app.set_version_flag("--version", "raft " RAFT_VERSION, "Show the version");
   add_demo(app, chosen);
@@ -67,7 +82,7 @@ void add_commands(CLI::App& app, Chosen& chosen) {
 
 // Whether colours are used; the parser writes the user's choice into `colour`.
 void add_colour(CLI::App& app, std::string& colour) {
-  app.add_option("--colour,--color", colour, "Use colours: auto, always or never")
+  app.add_option("--colour,--color", colour, "Use color: auto, always or never (default: auto)")
       ->check(one_of({"auto", "always", "never"}))
       ->type_name("WHEN");
 }
@@ -94,8 +109,7 @@ std::vector<std::string> command_names(const CLI::App& app) {
 }
 
 int refuse_command(const CLI::App& app, const std::string& typed) {
-  return refuse(
-      fmt::format("there is no command '{}'; {}", typed, advice(typed, command_names(app))));
+  return refuse(fmt::format("unknown command '{}'; {}", typed, advice(typed, command_names(app))));
 }
 
 int explain(const CLI::App& app, const CLI::ParseError& error) {
@@ -110,7 +124,7 @@ int explain(const CLI::App& app, const CLI::ParseError& error) {
   }
   std::string message = error.what();
   if (!message.empty() && message.back() == '\n') message.pop_back();
-  return refuse(fmt::format("{}\n'{} --help' says what there is.", message, called(app)));
+  return refuse(fmt::format("{}\nRun '{} --help' for usage.", message, called(app)));
 }
 
 int run_program(int argc, char** argv) {

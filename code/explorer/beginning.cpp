@@ -21,43 +21,41 @@ bool goes_by_time(const NodeType& node) {
 std::string what_is_in_the_way(const Stage& stage, const Bounds& bounds) {
   const ServerSet servers = stage.servers();
   if (goes_by_time(*stage.setup().node)) {
-    return "servers of '" + stage.setup().node->name +
-           "' vote by the time since they heard their leader, and no time passes in what is "
-           "explored; add '--without Stickiness --without PreVote', or use 'clients'";
+    return "node '" + stage.setup().node->name +
+           "' uses elapsed time to decide votes, but the model checker has no clock; "
+           "add '--without Stickiness --without PreVote', or use node 'clients'";
   }
   if (bounds.reads > 0 && !stage.setup().node->answers_reads) {
-    return "servers of '" + stage.setup().node->name + "' do not answer reads; use 'clients'";
+    return "node '" + stage.setup().node->name + "' does not support reads; use node 'clients'";
   }
   if (servers != ServerSet::first(servers.size())) {
-    return fmt::format(
-        "the servers are {}, and not the first so many; give the newcomers the "
-        "next ids",
-        to_string(servers));
+    return fmt::format("the server IDs {} have a gap; number the servers consecutively",
+                       to_string(servers));
   }
   if (stage.setup().node->make_whole && bounds.newcomers > 0) {
-    return "whole servers join before the search; let 'join S" +
-           std::to_string(servers.size() + 1) + "' stand in the scenario with which it begins";
+    return "servers with a write-ahead log must join before the search; add 'join S" +
+           std::to_string(servers.size() + 1) + "' to the --from scenario";
   }
   if (servers.size() + bounds.newcomers > most_explored_servers) {
-    return fmt::format("there are {} servers with the newcomers; {} is the most",
+    return fmt::format("there are {} servers, including new ones; the limit is {}",
                        servers.size() + bounds.newcomers, most_explored_servers);
   }
   for (const ServerId server : servers) {
     const std::string name = to_string(server);
-    if (!stage.running(server)) return name + " is stopped; let 'restart " + name + "' follow";
-    if (stage.paused(server)) return name + " is paused; let 'resume " + name + "' follow";
+    if (!stage.running(server)) return name + " has crashed; append 'restart " + name + "'";
+    if (stage.paused(server)) return name + " is paused; append 'resume " + name + "'";
     // A whole server may wait for its disk: it will do so all the time.
     const bool waits = stage.waits_for_disk(server) && !stage.setup().node->make_whole;
     if (waits || stage.disk_model(server) != DiskModel{}) {
-      return name + "'s disk is not well; let 'disk well' follow";
+      return name + "'s disk is slow or faulty; append 'disk well'";
     }
     if (const auto disk = stage.driver(server).on_disk(); !disk) {
-      return name + " would not start again: " + disk.error();
+      return name + " could not restart: " + disk.error();
     }
   }
   if (stage.network_model().loses_or_doubles()) {
-    return "the network loses or duplicates messages by chance; let 'network loss 0% duplicate 0%' "
-           "follow";
+    return "the network loses or duplicates messages at random; "
+           "append 'network loss 0% duplicate 0%'";
   }
   return "";
 }

@@ -23,7 +23,7 @@ constexpr std::array operations_of_kv{Verb::get, Verb::put, Verb::append,
 constexpr std::string_view every_operation = R"("get", "put", "append", "cas", "del" or "add")";
 
 Diagnostic error_with(std::string what, std::string_view right) {
-  return {.message = std::move(what), .hint = "right would be " + std::string(right)};
+  return {.message = std::move(what), .hint = "expected " + std::string(right)};
 }
 
 // Transactions have the same shape in JSON and in EDN, so one decoder reads both. Anything nested
@@ -100,12 +100,12 @@ class LineReader {
   }
 
   std::uint32_t client() {
-    constexpr const char* right = R"(a whole number, as in "client":1)";
+    constexpr const char* right = R"(an integer, as in "client":1)";
     const AnyJson* field = need("client", right);
     if (!field) return 0;
     const auto* number = field->get_ptr<const AnyJson::number_unsigned_t*>();
     if (!field->is_number_unsigned() || *number > std::numeric_limits<std::uint32_t>::max()) {
-      wrong("'client' is no number of a client", right);
+      wrong("'client' is not a valid client ID", right);
       return 0;
     }
     return static_cast<std::uint32_t>(*number);
@@ -118,7 +118,7 @@ class LineReader {
     const auto found = std::ranges::find_if(
         operations_of_kv, [&](Verb verb) { return name && *name == verb_text(verb); });
     if (found == operations_of_kv.end()) {
-      wrong("'op' is no operation",
+      wrong("'op' is not a known operation",
             is_text(field, "txn") ? "--model txn" : std::string(every_operation));
       return Verb::get;
     }
@@ -132,11 +132,11 @@ class LineReader {
     return *found;
   }
 
-  // A text, or a whole number, which stands for the text of its digits.
+  // A text, or an integer, which stands for the text of its digits.
   std::optional<std::string> text_in(const AnyJson& field) {
     if (const auto* text = field.get_ptr<const std::string*>()) {
       if (text->size() <= longest_history_text) return *text;
-      wrong("a text has " + std::to_string(text->size()) + " bytes",
+      wrong("a string has " + std::to_string(text->size()) + " bytes",
             "at most " + std::to_string(longest_history_text));
       return "";
     }
@@ -149,17 +149,17 @@ class LineReader {
     return std::nullopt;
   }
   std::string text(const char* name) {
-    constexpr const char* right = "a text in quotes or a whole number";
+    constexpr const char* right = "a string or an integer";
     const AnyJson* field = need(name, right);
     if (!field) return "";
     auto text = text_in(*field);
-    if (!text) wrong("'" + std::string(name) + "' is no text", right);
+    if (!text) wrong("'" + std::string(name) + "' is not a string", right);
     return std::move(text).value_or("");
   }
   std::string number_text(const char* name) {
     const auto number = parse_integer(text(name));
     if (!number) {
-      wrong("'" + std::string(name) + "' is no whole number", "a signed 64-bit integer, such as 5");
+      wrong("'" + std::string(name) + "' is not an integer", "a signed 64-bit integer, such as 5");
     }
     return std::to_string(number.value_or(0));
   }
@@ -193,20 +193,20 @@ class LineReader {
     return *field.get_ptr<const AnyJson::number_integer_t*>();
   }
   void read_times() {
-    constexpr const char* right = "a whole number, at most 9223372036854775807";
+    constexpr const char* right = "an integer, at most 9223372036854775807";
     const AnyJson* call = need("call", right);
-    const AnyJson* returned = need("return", "a whole number, or null if the outcome is unknown");
+    const AnyJson* returned = need("return", "an integer, or null if the outcome is unknown");
     if (!call || !returned) return;
     const auto called = moment(*call);
-    if (!called) return wrong("'call' is no moment", right);
+    if (!called) return wrong("'call' is not a timestamp", right);
     operation_.called = *called;
     if (returned->is_null()) return;
     operation_.returned = moment(*returned);
     if (!operation_.returned) {
-      return wrong("'return' is no moment", "a whole number, or null if the outcome is unknown");
+      return wrong("'return' is not a timestamp", "an integer, or null if the outcome is unknown");
     }
     if (*operation_.returned < operation_.called) {
-      wrong("it returned before it was called",
+      wrong("'return' is earlier than 'call'",
             "a return of at least " + std::to_string(operation_.called));
     }
   }
@@ -257,13 +257,13 @@ class LineReader {
       return *answer;
     }
     if (answer && *answer != "ok") return number_text("output");
-    wrong("there is no 'output' that it could have had", "the sum; or --model counter");
+    wrong("'output' is missing or not valid", "the sum; or --model counter");
     return "";
   }
   std::string value_or_nothing(const AnyJson* field, const char* right) {
     if (field && field->is_null()) return "nothing";
     auto value = field ? text_in(*field) : std::nullopt;
-    if (!value) wrong("there is no 'output' that it could have had", right);
+    if (!value) wrong("'output' is missing or not valid", right);
     return std::move(value).value_or("");
   }
   std::string yes_or_no(const AnyJson* field, const std::string& no, const char* right) {
@@ -271,7 +271,7 @@ class LineReader {
     const auto* truth = field ? field->get_ptr<const bool*>() : nullptr;
     if (text && (*text == "ok" || *text == no)) return *text;
     if (truth) return *truth ? "ok" : no;
-    wrong("there is no 'output' that it could have had", right);
+    wrong("'output' is missing or not valid", right);
     return "";
   }
 
@@ -302,7 +302,8 @@ std::optional<Diagnostic> read_lines(std::string_view file, HistoryModel model, 
     }
     const AnyJson object = AnyJson::parse(text.begin(), text.end(), nullptr, false);
     if (!object.is_object()) {
-      return on_this_line(error_with("this is no JSON object", "one operation a line, {...}"));
+      return on_this_line(
+          error_with("this line is not a JSON object", "one operation per line, {...}"));
     }
     LineReader reader(object, model);
     read(reader);
@@ -322,7 +323,7 @@ std::expected<std::vector<KeyOperation>, Diagnostic> from_history_lines(std::str
   const auto error = read_lines(file, model, [&](LineReader& reader) {
     const KeyOperation& operation = operations.emplace_back(reader.read());
     if (model == HistoryModel::register_ && operation.key != operations.front().key) {
-      reader.wrong("a register has no second key", "the same key; or --model kv");
+      reader.wrong("a register can have only one key", "the same key; or --model kv");
     }
     if (operation.literal_value) stores_the_word.insert(operation.key);
     if (reader.expects_the_word()) expects_the_word.insert(operation.key);

@@ -184,7 +184,7 @@ std::string deed(const KeyOperation& operation, ImpossibleWindow::Unit unit) {
     return fmt::format("{} put {} at {}", client_text(operation), pair_text(operation, value), at);
   }
   const std::string heard =
-      operation.returned ? "was answered " + operation.result : "never heard of it";
+      operation.returned ? "received " + operation.result : "received no response";
   return fmt::format("{} called '{}' at {} and {}", client_text(operation), command_of(operation),
                      at, heard);
 }
@@ -211,7 +211,7 @@ class Reason {
       if (other.called <= operation_.returned) return std::nullopt;
       return "but it was written only later: " + deed(other, window_.unit);
     }
-    return "but nobody ever wrote that";
+    return "but no operation wrote that value";
   }
   bool may_have_written(const KeyOperation& other) const {
     if (other.verb == Verb::append || (other.verb == Verb::add && !other.returned)) return true;

@@ -170,16 +170,16 @@ std::string explanation(const Linearizability& found) {
   if (found.verdict == Verdict::unknown) {
     std::string keys;
     for (const UndecidedKey& one : found.undecided) {
-      if (!one.key.empty()) keys += (keys.empty() ? ": undecided is key " : ", key ") + one.key;
+      if (!one.key.empty()) keys += (keys.empty() ? " for key " : ", key ") + one.key;
     }
-    return fmt::format("whether {} operations are linearizable is unknown after {} steps{}",
+    return fmt::format("the linearizability of {} operations is unknown after {} steps{}",
                        found.operations, found.steps, keys);
   }
   std::string text = "not linearizable";
   constexpr std::size_t most = 2;
   const auto& next = found.window->next;
   for (std::size_t i = 0; i < std::min(most, next.size()); ++i) {
-    text += (i == 0 ? ": " : "; nor could this come first: ") + next[i].reason;
+    text += (i == 0 ? ": " : "; another order also fails: ") + next[i].reason;
   }
   return text;
 }

@@ -145,8 +145,8 @@ class WindowDrawing {
       paragraph("✗ " + readable(window_.next[i].reason) + ".", "raft-reason");
     }
     paragraph(
-        "The numbers are an order in which operations can have taken effect; ✗ would have to "
-        "come next, and cannot.",
+        "The numbers give a valid order for some of the operations. No operation marked ✗ can "
+        "come next.",
         "raft-word");
     return shapes;
   }

@@ -16,261 +16,251 @@ namespace {
 const std::string forge_synopsis = forge_forms();
 
 const auto verbs = std::to_array<ScenarioWord>({
-    {"servers", "The beginning", "servers COUNT",
-     "There are this many servers, S1, S2 and so on; 3, if nothing is said, and at most 64.",
-     "servers 5"},
-    {"node", "The beginning", "node NAME [without RULE]...",
-     "Every server runs this node, complete or without some of its rules; the whole of Raft, if "
-     "nothing is said.",
-     "node safety without Durability"},
-    {"seed", "The beginning", "seed NUMBER",
-     "All chance comes from this number: the same seed gives the same run.", "seed 7"},
-    {"title", "The beginning", "title \"TEXT\"", "The pictures of this run bear this title.",
+    {"servers", "Setup", "servers COUNT",
+     "Set the number of servers, named S1, S2 and so on (default: 3, at most 64).", "servers 5"},
+    {"node", "Setup", "node NAME [without RULE]...",
+     "Choose the version of Raft that every server runs, and optionally disable some of its rules "
+     "(default: raft).",
+     "node plain-safety without persist-vote"},
+    {"seed", "Setup", "seed NUMBER",
+     "Seed the random number generator (default: 1). The same seed always gives the same run.",
+     "seed 7"},
+    {"title", "Setup", "title \"TEXT\"", "Set the title of this run's diagrams.",
      "title \"A split vote\""},
-    {"invariants", "The beginning", "invariants on|off|\"INVARIANT\" ...",
-     "Off, nothing ends the run when an invariant breaks: only expectations count. With names, "
-     "only these invariants end it.",
+    {"invariants", "Setup", "invariants on|off|\"INVARIANT\" ...",
+     "Choose the invariants whose violation ends the run (default: on, meaning all). With off, "
+     "only expectations can fail.",
      "invariants off"},
-    {"liveness", "The beginning", "liveness on|off|\"DEMAND\" ...",
-     "On, the run also ends when time does not bring what it must: a leader, who stays, commits "
-     "and "
-     "keeps its memory bounded. With names, only these are demanded. Usually off, as no node "
-     "before "
-     "chapter 10 can do all of it.",
+    {"liveness", "Setup", "liveness on|off|\"PROPERTY\" ...",
+     "Check the liveness properties, or only the named ones: a leader must be elected, remain "
+     "leader, commit its entries and use bounded memory (default: off, because only chapter 10's "
+     "node satisfies them all).",
      "liveness \"Steady Leadership\""},
-    {"timing", "The beginning", "timing [election TIME..TIME] [heartbeat TIME]",
-     "An election timeout is drawn from this range, and a leader is heard this often.",
+    {"timing", "Setup", "timing [election TIME..TIME] [heartbeat TIME]",
+     "Set the range of the election timeout and the heartbeat interval (default: 150..300ms and "
+     "50ms).",
      "timing election 150..300ms heartbeat 50ms"},
-    {"batch", "The beginning", "batch COUNT",
-     "One AppendEntries carries at most this many entries; 1024, if nothing is said.", "batch 1"},
-    {"limits", "The beginning",
+    {"batch", "Setup", "batch COUNT",
+     "Set the maximum number of entries in one AppendEntries message (default: 1024).", "batch 1"},
+    {"limits", "Setup",
      "limits [under way COUNT] [uncommitted COUNT] [bytes COUNT] [uncommitted bytes COUNT]",
-     "A leader of a node that can do it has at most so many messages with entries under way to one "
-     "follower, takes no more commands when so many are not committed, and puts so many bytes of "
-     "entries into a message.",
+     "Set a leader's flow control limits, if the node has them: messages with entries in flight "
+     "to each follower, uncommitted entries, bytes of entries per message, and uncommitted bytes.",
      "limits under way 4 uncommitted 100"},
-    {"snapshots", "The beginning",
+    {"snapshots", "Setup",
      "snapshots [every COUNT] [keep COUNT] [pieces BYTES] [every bytes COUNT] [keep bytes COUNT] "
      "[pin bytes COUNT]",
-     "Servers of a node that can do it make a snapshot whenever they have executed so many "
-     "entries, "
-     "keep so many before it for those that lag, and give it to others in pieces of this size. "
-     "The byte limits bound the same amounts, and the log retained for a follower that is catching "
-     "up.",
+     "Configure snapshots, if the node has them: how many applied entries trigger a snapshot, how "
+     "many entries to keep for slow followers, and the chunk size. The byte limits bound the same "
+     "amounts, and the log retained for a follower that is catching up.",
      "snapshots every 5 keep 2 pieces 64"},
-    {"network", "The world",
+    {"network", "Network and disks",
      "network [delay TIME..TIME] [loss PERCENT] [duplicate PERCENT] [for [FROM->TO] [MESSAGE]]\n"
      "network [delay TIME..TIME] [loss PERCENT] [duplicate PERCENT] for clients",
-     "Messages take this long, and some are lost or duplicated: all, or only those that fit; or "
-     "the "
-     "requests of clients and their answers. What is not said stays as it is.",
+     "Set the delay, loss rate and duplication rate for all messages, for matching messages, or "
+     "for client requests and responses. Omitted settings do not change.",
      "network delay 5..15ms loss 1% duplicate 0.5%"},
-    {"disk", "The world",
+    {"disk", "Network and disks",
      "disk [SERVER] [well] [delay TIME..TIME] [stuck [after N]] [lies] [tears] "
      "[fails [sync|write|read]] [full] [rots [snapshot]] [backup] "
      "[loses|reverts segment|segments|snapshot|manifest|all]",
-     "A sync of this server's disk (or of every disk) takes this long, never returns (at once, or "
-     "after N operations more), syncs nothing, is torn by a crash, or fails, once. A disk of bytes "
-     "also fails to write or to read, "
-     "is full, or rots: a bit of the log that it has synced flips, or a bit of its snapshot. "
-     "While its server is down, it "
-     "loses files, or reverts them to the last `backup`. `well` ends all troubles.",
+     "Make one server's disk, or every disk, slow or faulty. A sync can be delayed, hang "
+     "immediately or after N more operations (stuck), save nothing (lies), be torn by a crash "
+     "(tears), or fail once. A disk with a write-ahead log can also fail a write or read, fill "
+     "up, or flip a bit in the log or snapshot (rots). While its server is down, it can lose "
+     "files or revert them to the last `backup`. `well` clears all faults.",
      "disk S2 delay 5..20ms"},
-    {"timeout", "By hand", "timeout SERVER", "The server's election timer runs out now.",
+    {"timeout", "Single steps", "timeout SERVER", "Fire the server's election timer now.",
      "timeout S1"},
-    {"heartbeat", "By hand", "heartbeat SERVER", "The leader sends its heartbeats now.",
+    {"heartbeat", "Single steps", "heartbeat SERVER", "Make the leader send heartbeats now.",
      "heartbeat S1"},
-    {"propose", "By hand", "propose SERVER COMMAND",
-     "A client asks the server to put the command into the log.", "propose S1 x=1"},
-    {"read", "By hand", "read SERVER KEY [by lease|locally]",
-     "A client reads the key at this server, without an entry in the log. The leader makes sure "
-     "that it leads, or trusts its clock (by lease), or nobody makes sure of anything (locally).",
+    {"propose", "Single steps", "propose SERVER COMMAND",
+     "Ask the server to append a client's command to the log.", "propose S1 x=1"},
+    {"read", "Single steps", "read SERVER KEY [by lease|locally]",
+     "Read a key at this server without a log entry. By default this is a ReadIndex read. `by "
+     "lease` trusts the leader's clock, and `locally` returns the server's own value, which may "
+     "be stale.",
      "read S1 x"},
-    {"transfer", "By hand", "transfer FROM->TO",
-     "The leader is asked to hand its office over to another voter.", "transfer S1->S2"},
-    {"compact", "By hand", "compact SERVER",
-     "The server makes a snapshot of what it has executed, and cuts its log when that is durable.",
+    {"transfer", "Single steps", "transfer FROM->TO",
+     "Ask the leader to transfer leadership to another voter.", "transfer S1->S2"},
+    {"compact", "Single steps", "compact SERVER",
+     "Make the server snapshot its applied state, and compact its log once the snapshot is "
+     "durable.",
      "compact S1"},
-    {"deliver", "By hand",
+    {"deliver", "Single steps",
      "deliver [1st|2nd|...|last] [FROM->TO] [MESSAGE]\ndeliver all [among SERVERS]",
-     "The messages on their way that fit arrive now, or only one of them; held ones only if link "
-     "or "
-     "kind are said. `all` goes on until nothing moves, or nothing among these servers.",
+     "Deliver the matching messages in flight, or one of them. Held messages are delivered only "
+     "if you name a link or message type. `deliver all` continues until no messages are left, "
+     "optionally among some servers.",
      "deliver 2nd S1->S2 AppendEntries"},
-    {"drop", "By hand", "drop [1st|2nd|...|last] [FROM->TO] [MESSAGE]",
-     "The messages on their way that fit are lost, or only one of them.", "drop ->S3"},
-    {"duplicate", "By hand", "duplicate [1st|2nd|...|last] [FROM->TO] [MESSAGE]",
-     "Each message on its way that fits gets a second copy, or only one of them.",
-     "duplicate S1->S2"},
-    {"hold", "By hand", "hold [1st|2nd|...|last] [FROM->TO] [MESSAGE]",
-     "From now on messages that fit wait on their way, or only one that is on its way now.",
+    {"drop", "Single steps", "drop [1st|2nd|...|last] [FROM->TO] [MESSAGE]",
+     "Drop the matching messages in flight, or one of them.", "drop ->S3"},
+    {"duplicate", "Single steps", "duplicate [1st|2nd|...|last] [FROM->TO] [MESSAGE]",
+     "Duplicate the matching messages in flight, or one of them.", "duplicate S1->S2"},
+    {"hold", "Single steps", "hold [1st|2nd|...|last] [FROM->TO] [MESSAGE]",
+     "Delay all current and future matching messages until a `release`, or delay one message that "
+     "is in flight now.",
      "hold S1->S3"},
-    {"release", "By hand", "release [1st|2nd|...|last] [FROM->TO] [MESSAGE]",
-     "Takes back the `hold` of the same words, of one message, or every hold.", "release S1->S3"},
-    {"forge", "By hand", forge_synopsis,
-     "Puts a message on its way that its sender never sent, which no honest network does.",
+    {"release", "Single steps", "release [1st|2nd|...|last] [FROM->TO] [MESSAGE]",
+     "Cancel the `hold` with the same arguments, release one message, or cancel every hold.",
+     "release S1->S3"},
+    {"forge", "Single steps", forge_synopsis,
+     "Inject a message that its sender never sent. This is outside Raft's failure model.",
      "forge S3->S1 RequestVoteReply granted term 2"},
-    {"run", "By time", "run TIME\nrun until CONDITION [within TIME]",
-     "Clocks tick and messages arrive for this long, or until something holds, for 10s at most if "
-     "nothing is said.",
+    {"run", "Advancing time", "run TIME\nrun until CONDITION [within TIME]",
+     "Advance the clocks and deliver messages for this long, or until the condition holds "
+     "(default limit: 10s).",
      "run until leader within 2s"},
-    {"agree", "By time", "agree COMMAND [on COUNT] [within TIME]",
-     "A client offers the command to whoever leads, and again if it got lost, until so many "
-     "servers "
-     "(or every running member) have applied it.",
+    {"agree", "Advancing time", "agree COMMAND [on COUNT] [within TIME]",
+     "Propose the command to the current leader, and retry until COUNT servers have applied it "
+     "(default: every running member).",
      "agree x=1 on 3 within 2s"},
     {"crash", "Faults", "crash SERVERS",
-     "The servers stop and forget all that their disks have not synced.", "crash S2 S3"},
+     "Crash the servers. They lose everything that is not synced to disk.", "crash S2 S3"},
     {"restart", "Faults", "restart SERVERS",
-     "Stopped servers start again from what their disks hold.", "restart S2 S3"},
+     "Restart crashed servers from the state on their disks.", "restart S2 S3"},
     {"pause", "Faults", "pause SERVERS",
-     "The servers stand still and notice nothing of it; what arrives waits.", "pause S3"},
-    {"resume", "Faults", "resume SERVERS", "Paused servers go on.", "resume S3"},
+     "Freeze the servers and their clocks. Incoming messages wait until they resume.", "pause S3"},
+    {"resume", "Faults", "resume SERVERS", "Resume paused servers.", "resume S3"},
     {"clock", "Faults", "clock SERVER xRATE",
-     "The server's clock runs this many times too fast, from x0.1 to x10.", "clock S2 x0.1"},
+     "Set the speed of the server's clock, from x0.1 to x10.", "clock S2 x0.1"},
     {"cut", "Faults", "cut FROM->TO\ncut SERVER SERVER",
-     "Messages on this link are lost from now on, one way or both ways.", "cut S1->S2"},
+     "Drop all messages on a link from now on, in one direction or both.", "cut S1->S2"},
     {"partition", "Faults", "partition SERVERS | SERVERS [| SERVERS]",
-     "Only servers of the same group reach each other; a server of no group reaches nobody.",
+     "Let servers communicate only within their group. A server that is in no group is isolated.",
      "partition S1 S2 | S3 S4 S5"},
-    {"isolate", "Faults", "isolate SERVERS", "Every link of each of the servers is cut, both ways.",
+    {"isolate", "Faults", "isolate SERVERS", "Cut every link to and from the servers.",
      "isolate S1"},
     {"heal", "Faults", "heal\nheal SERVER\nheal FROM->TO\nheal SERVER SERVER",
-     "Every link works again; or every link of this server; or this link, one way or both ways.",
+     "Restore every link, all links of one server, or one link in one direction or both.",
      "heal S1"},
-    {"join", "Members", "join SERVER",
-     "A new server starts, with an empty disk and of no cluster, and waits to be added. Among "
-     "whole servers ('node compaction') it may take the seat of one that has stopped.",
+    {"join", "Membership", "join SERVER",
+     "Start a new server with an empty disk, without adding it to the cluster. With nodes such as "
+     "`compaction`, it can reuse the ID of a crashed server.",
      "join S6"},
-    {"add", "Members", "add SERVER [as learner] [via SERVER]",
-     "Asks the leader, or the server named, to make this server a voter, or a learner, which has "
-     "the log and no vote; a new server is started first.",
+    {"add", "Membership", "add SERVER [as learner] [via SERVER]",
+     "Ask the leader (or the `via` server) to add a voter, or a learner, which replicates the log "
+     "but does not vote. A new server is started first.",
      "add S6"},
-    {"remove", "Members", "remove SERVER [via SERVER]",
-     "Asks the leader, or the server named, to go on without this member.", "remove S1"},
-    {"voters", "Members", "voters SERVERS [via SERVER]",
-     "Asks the leader, or the server named, to make exactly these servers the voters.",
+    {"remove", "Membership", "remove SERVER [via SERVER]",
+     "Ask the leader (or the `via` server) to remove a member.", "remove S1"},
+    {"voters", "Membership", "voters SERVERS [via SERVER]",
+     "Ask the leader (or the `via` server) to change to exactly this set of voters.",
      "voters S1 S2 S6"},
     {"clients", "Clients",
      "clients COUNT [reads PERCENT [verified|by lease|locally]] [cas PERCENT] [add PERCENT] "
      "[patience TIME] [think TIME..TIME] [keys COUNT] [retry TIME] [sessions]",
-     "This many clients work while time runs; what neither reads, compares and sets, nor adds, is "
-     "a put. After `retry` without an answer they ask again; with `sessions` what is asked twice "
-     "takes effect once.",
+     "Start clients that send requests while the clock runs. Operations that are not reads, "
+     "compare-and-sets or adds are puts. A client resends a request after `retry` and gives up "
+     "after `patience`. With `sessions`, a resent command takes effect only once.",
      "clients 3 reads 40% cas 20% patience 400ms"},
-    {"stop", "Clients", "stop clients", "The clients finish what they have begun, and leave.",
+    {"stop", "Clients", "stop clients", "Stop the clients after their current operations.",
      "stop clients"},
-    {"try", "What may fail", "try STATEMENT",
-     "Performs the statement if that is possible now; if not, or if the server refuses, the run "
-     "goes "
-     "on and has not failed.",
+    {"try", "Optional statements", "try STATEMENT",
+     "Run the statement if possible. If it is impossible or the server rejects it, continue "
+     "without failing.",
      "try propose S1 x=1"},
-    {"sometimes", "What may fail", "sometimes PERCENT STATEMENT",
-     "So often the statement is performed, and otherwise passed over; the seed decides.",
+    {"sometimes", "Optional statements", "sometimes PERCENT STATEMENT",
+     "Run the statement with this probability. The seed determines the outcome.",
      "sometimes 20% try crash any"},
-    {"repeat", "Again and again", "repeat COUNT [as COUNTER]",
-     "The lines down to `end` are performed so many times; in them $COUNTER is the number of the "
-     "round.",
+    {"repeat", "Loops", "repeat COUNT [as COUNTER]",
+     "Run the lines up to `end` COUNT times. In those lines, $COUNTER is the iteration number, "
+     "starting at 1.",
      "repeat 20 as round"},
-    {"end", "Again and again", "end", "Ends what `repeat` repeats.", "end"},
-    {"call", "The telling", "call NAME SERVER",
-     "From now on the name means the server that is meant now: the leader of today, for example.",
+    {"end", "Loops", "end", "Close a `repeat` block.", "end"},
+    {"call", "Names, notes and expectations", "call NAME SERVER",
+     "Give a server a name for later statements, for example to remember the current leader.",
      "call A leader"},
-    {"note", "The telling", "note \"TEXT\"", "Tells the reader what to look at.",
-     "note \"S1 has not heard of term 3 yet\""},
-    {"expect", "The telling", "expect [not] CONDITION",
-     "Demands that something holds now; a run with an unmet expectation has failed.",
+    {"note", "Names, notes and expectations", "note \"TEXT\"", "Add a caption to the trace.",
+     "note \"S1 is still in term 2\""},
+    {"expect", "Names, notes and expectations", "expect [not] CONDITION",
+     "Assert that the condition holds now. If it does not, the scenario fails.",
      "expect leader S3"},
 });
 
 constexpr auto expectations = std::to_array<ScenarioWord>({
     {"leader", "The cluster", "leader [SERVER]\nleader among SERVERS\nno leader",
-     "A running server leads: this one, one of these, or any; of two leaders the one of the later "
-     "term counts.",
+     "The leader is this server, one of these servers, or any running server. If there are two "
+     "leaders, the one with the higher term counts.",
      "expect leader S3"},
     {"committed", "The cluster", "committed COMMAND [on COUNT]",
-     "Some running server, or so many at least, know that the command is committed.",
+     "At least COUNT running servers know that the command is committed (default: 1).",
      "expect committed x=1 on 3"},
     {"applied", "The cluster", "applied\napplied SERVER = INDEX",
-     "Every running member has applied all that is known to be committed; or: this server has "
-     "applied up to this index (<= at most, >= at least).",
+     "Every running member has applied all entries known to be committed. With a server: its last "
+     "applied index equals INDEX. Also accepts <= and >=.",
      "expect applied"},
     {"value", "The cluster", "value KEY = VALUE\nSERVER value KEY = VALUE",
-     "The key has this value (or `nothing`) on every member that has applied all that is known to "
-     "be committed; or: on this server.",
+     "The key has this value (or `nothing`) on every member that has applied all entries known to "
+     "be committed, or on the given server.",
      "expect value x = 1"},
     {"same", "The cluster", "same stores\nsame logs\nsame terms",
-     "The state machines, the logs or the terms of all running members are equal.",
+     "All running members have the same state machine contents, log or term.",
      "expect same stores"},
-    {"quiet", "The cluster", "quiet", "Nothing is on its way but held messages.", "expect quiet"},
+    {"quiet", "The cluster", "quiet", "No messages are in flight, except held ones.",
+     "expect quiet"},
     {"messages", "The cluster", "messages [FROM->TO] [MESSAGE] = COUNT",
-     "So many messages that fit are on their way, held ones included; or <= at most, >= at least.",
+     "COUNT matching messages are in flight, including held ones. Also accepts <= and >=.",
      "expect messages S1->S2 = 3"},
     {"sent", "The cluster",
      "sent [FROM->TO] [MESSAGE] [= COUNT] [since \"NOTE\"]\n"
      "sent bytes [FROM->TO] [MESSAGE] = COUNT [since \"NOTE\"]",
-     "Servers have sent so many messages that fit since the note of this text, or since the "
-     "beginning; or messages that carry so many bytes. Or <= at most, >= at least; without a "
-     "number "
-     "at least one.",
+     "The servers have sent COUNT matching messages (default: at least one), or COUNT bytes in "
+     "them, since the start or since the note with this text. Also accepts <= and >=.",
      "expect sent S1->S2 AppendEntries <= 3"},
     {"term", "One server", "term SERVER = TERM",
-     "The server is in this term; or <= at most, >= at least.", "expect term S1 = 3"},
+     "The server's current term equals TERM. Also accepts <= and >=.", "expect term S1 = 3"},
     {"role", "One server", "role SERVER = follower|candidate|leader", "The server has this role.",
      "expect role S2 = follower"},
     {"vote", "One server", "vote SERVER = SERVER|nobody",
-     "In its term the server has voted for this candidate.", "expect vote S2 = S1"},
+     "The server has voted for this candidate in its current term.", "expect vote S2 = S1"},
     {"log", "One server", "SERVER log = LOG",
-     "The server's log consists of exactly these entries; [..5@1, 2:y=1] is one whose entries up "
-     "to "
-     "index 5, of term 1, were given up.",
+     "The server's log contains exactly these entries. [..5@1, 2:y=1] is a log that is compacted "
+     "up to index 5, whose entry had term 1.",
      "expect S1 log = [1:-, 1:x=1]"},
     {"commit", "One server", "commit SERVER = INDEX",
-     "The server's commit index is this; or <= at most, >= at least.", "expect commit S1 = 4"},
+     "The server's commit index equals INDEX. Also accepts <= and >=.", "expect commit S1 = 4"},
     {"durable", "One server", "durable SERVER = INDEX",
-     "If the power failed now, the server's disk would give back the log up to this index; or <= "
-     "at most, >= at least.",
+     "The server's log would survive a power failure up to INDEX. Also accepts <= and >=.",
      "expect durable S1 = 4"},
     {"stopped", "One server", "stopped SERVER [\"REASON\"]",
-     "The server does not run. With a text: it has stopped by itself or refused to start, and this "
-     "is a part of what it said.",
+     "The server is not running. With a REASON: it shut itself down or failed to start, and its "
+     "error message contains that text.",
      "expect stopped S1 \"the disk has failed\""},
     {"start", "One server", "start SERVER = INDEX",
-     "The server's log starts after this index: what was before it has been given up, or 0. Or <= "
-     "at "
-     "most, >= at least.",
+     "The server's log is compacted up to INDEX, which is 0 if it was never compacted. Also "
+     "accepts <= and >=.",
      "expect start S1 = 5"},
     {"snapshot", "One server", "snapshot SERVER = INDEX",
-     "The server's latest snapshot is of the state after this index; 0 if it has none. Or <= at "
-     "most, >= at least.",
+     "The server's latest snapshot covers the log up to INDEX, which is 0 if it has none. Also "
+     "accepts <= and >=.",
      "expect snapshot S1 = 5"},
     {"voters", "One server", "voters SERVER = {SERVERS}",
-     "These are the voters by the configuration in force on the server; while it is joint, "
-     "{NEW | OLD}. Learners follow behind a plus: {S1 S2 S3 + S4}.",
+     "The server's current configuration has these voters. Write a joint configuration as {NEW | "
+     "OLD}, and put learners after a plus sign: {S1 S2 S3 + S4}.",
      "expect voters S1 = {S1 S2 S3}"},
     {"read", "One server", "read SERVER KEY = VALUE",
-     "The server has answered this (or `nothing`) to the latest `read` of the key there.",
+     "The server's latest `read` of the key returned this value (or `nothing`).",
      "expect read S1 x = 1"},
     {"linearizable", "The run", "linearizable [within NUMBER steps]",
-     "What all clients saw so far could have been seen of one server that does one thing at a "
-     "time. If the search for an order needs more than 2000000 steps, or as many as you allow, it "
-     "is unknown, and a run that fails for nothing else returns 3.",
+     "The clients' history so far is linearizable. If the search exceeds its limit (default: "
+     "2000000 steps), the result is undecided, and the run exits with code 3 unless something "
+     "else fails.",
      "expect linearizable within 10000000 steps"},
-    {"safe", "The run", "safe", "No invariant has been broken.", "expect safe"},
+    {"safe", "The run", "safe", "No invariant has been violated.", "expect safe"},
     {"violation", "The run", "violation \"INVARIANT\"",
-     "The run ends in this broken invariant, or in this demand of liveness that is not met; what "
-     "stands behind does not run.",
+     "The run ends by violating this invariant or liveness property. Later statements do not run.",
      "expect violation \"Leader Completeness\""},
     {"refused", "The run",
      "refused [not leader|change in progress|no commit in this term|no voters|\n"
      "         transfer in progress|too much uncommitted|no such voter|seat taken|not supported]",
-     "The last propose, read, transfer, add, remove or voters was refused, for this reason or any; "
-     "a "
-     "refusal that "
-     "the next line does not expect is a failure.",
+     "The server rejected the last propose, read, transfer, add, remove or voters statement, for "
+     "this reason or any reason. A rejection fails the scenario unless the next statement expects "
+     "it.",
      "expect refused not leader"},
     {"accepted", "The run", "accepted",
-     "The last propose, read, transfer, add, remove or voters was not refused.", "expect accepted"},
+     "The server accepted the last propose, read, transfer, add, remove or voters statement.",
+     "expect accepted"},
 });
 
 std::string upper(std::string_view text) {
@@ -303,33 +293,31 @@ const ScenarioWord* find_scenario_verb(std::string_view name) {
 
 std::string_view meant_by(std::string_view foreign_verb) {
   static constexpr auto known = std::to_array<std::pair<std::string_view, std::string_view>>({
-      {"kill", "you mean 'crash': crash S1"},
-      {"shutdown", "you mean 'crash': crash S1"},
-      {"start", "you mean 'restart': restart S1; all run at the beginning"},
-      {"boot", "you mean 'restart': restart S1; all run at the beginning"},
-      {"disconnect", "you mean 'isolate', all links of a server, or 'cut', one link"},
-      {"disconnected", "you mean 'isolate', all links of a server, or 'cut', one link"},
-      {"connect", "you mean 'heal': heal S1 for all links of a server, or heal for every link"},
-      {"reconnect", "you mean 'heal': heal S1 for all links of a server, or heal for every link"},
-      {"wait", "you mean 'run': run 200ms, or run until leader"},
-      {"sleep", "you mean 'run': run 200ms"},
-      {"advance", "you mean 'run': run 200ms"},
-      {"stabilize", "you mean 'deliver all', or with time 'run until applied'"},
-      {"campaign", "you mean 'timeout': timeout S1, and it stands for election"},
-      {"elect", "you mean 'timeout' and 'deliver all', or 'run until leader'"},
-      {"get", "you mean 'read': read S1 x; or let it go through the log: propose S1 \"get x\""},
-      {"submit", "you mean 'propose', one server once, or 'agree', until it is applied"},
-      {"snapshot", "you mean 'compact', now: compact S1; or 'snapshots every 5', at the beginning"},
-      {"truncate", "you mean 'compact': compact S1 makes a snapshot, and cuts the log"},
-      {"send",
-       "you mean 'propose' for a command; messages are sent by servers, and 'deliver' "
-       "lets them arrive"},
-      {"assert", "you mean 'expect'"},
-      {"check", "you mean 'expect'"},
-      {"print", "you mean 'note'"},
-      {"loop", "you mean 'repeat'"},
-      {"for", "you mean 'repeat'"},
-      {"maybe", "you mean 'sometimes': sometimes 20% try crash any"},
+      {"kill", "use 'crash', as in: crash S1"},
+      {"shutdown", "use 'crash', as in: crash S1"},
+      {"start", "servers start automatically; after a crash, use 'restart', as in: restart S1"},
+      {"boot", "servers start automatically; after a crash, use 'restart', as in: restart S1"},
+      {"disconnect", "use 'isolate' for all links of a server, or 'cut' for one link"},
+      {"disconnected", "use 'isolate' for all links of a server, or 'cut' for one link"},
+      {"connect", "use 'heal' for every link, or 'heal S1' for the links of one server"},
+      {"reconnect", "use 'heal' for every link, or 'heal S1' for the links of one server"},
+      {"wait", "use 'run', as in: run 200ms, or run until leader"},
+      {"sleep", "use 'run', as in: run 200ms"},
+      {"advance", "use 'run', as in: run 200ms"},
+      {"stabilize", "use 'deliver all', or 'run until applied' to advance the clock too"},
+      {"campaign", "use 'timeout' to start an election, as in: timeout S1"},
+      {"elect", "use 'timeout' and then 'deliver all', or 'run until leader'"},
+      {"get", "use 'read', as in: read S1 x; or read through the log: propose S1 \"get x\""},
+      {"submit", "use 'propose' to try once, or 'agree' to retry until it is applied"},
+      {"snapshot", "use 'compact S1' for a snapshot now, or 'snapshots every 5' in the setup"},
+      {"truncate", "use 'compact' to take a snapshot and compact the log, as in: compact S1"},
+      {"send", "use 'propose' for a command, or 'deliver' for a message that a server has sent"},
+      {"assert", "use 'expect'"},
+      {"check", "use 'expect'"},
+      {"print", "use 'note'"},
+      {"loop", "use 'repeat'"},
+      {"for", "use 'repeat'"},
+      {"maybe", "use 'sometimes', as in: sometimes 20% try crash any"},
   });
   const auto found =
       std::ranges::find(known, foreign_verb, [](const auto& one) { return one.first; });
@@ -337,9 +325,11 @@ std::string_view meant_by(std::string_view foreign_verb) {
 }
 
 std::string scenario_help() {
-  std::string text = "One statement a line; '#' begins a comment. 'help VERB' says more.\n";
+  std::string text =
+      "Write one statement per line. '#' starts a comment. 'help WORD' describes a statement or "
+      "condition and gives an example.\n";
   add_group(text, verbs);
-  text += "\nCONDITIONS, for 'expect' and 'run until'\n";
+  text += "\nCONDITIONS for 'expect' and 'run until'\n";
   add_group(text, expectations);
   return text;
 }

@@ -89,7 +89,7 @@ class Reader {
     (*this)(field, text);
     const auto found = std::find(names.begin(), names.end(), text);
     if (found != names.end()) return static_cast<std::size_t>(found - names.begin());
-    wrong(field, "there is no " + std::string(field) + " '" + readable(text) + "'",
+    wrong(field, "unknown " + std::string(field) + " '" + readable(text) + "'",
           fmt::format("one of {}", fmt::join(names, ", ")));
     return 0;
   }
@@ -137,7 +137,7 @@ class Reader {
   }
 
   void read(const char* name, const AnyJson& field, bool& flag) {
-    if (!field.is_boolean()) return wrong(name, not_a(name, "truth value"), "true or false");
+    if (!field.is_boolean()) return wrong(name, not_a(name, "boolean"), "true or false");
     flag = *field.get_ptr<const bool*>();
   }
   void read(const char* name, const AnyJson& field, std::uint64_t& number) {
@@ -158,10 +158,10 @@ class Reader {
     read(name, field, index.value);
   }
   void read(const char* name, const AnyJson& field, std::string& bytes) {
-    if (!field.is_string()) return wrong(name, not_a(name, "text"), "a text in quotes");
+    if (!field.is_string()) return wrong(name, not_a(name, "string"), "a string in quotes");
     const auto text = unescaped(*field.get_ptr<const std::string*>());
     if (!text) {
-      return wrong(name, "'" + std::string(name) + "' has a backslash that stands for nothing",
+      return wrong(name, "'" + std::string(name) + "' has an invalid escape sequence",
                    R"(\\\\ for a backslash or \\xNN for a byte)");
     }
     bytes = *text;
@@ -174,7 +174,7 @@ class Reader {
   }
   void read(const char* name, const AnyJson& field, LogPosition& position) {
     if (!field.is_object())
-      return wrong(name, not_a(name, "place in a log"), R"({"term":2,"index":4})");
+      return wrong(name, not_a(name, "log position"), R"({"term":2,"index":4})");
     Reader reader(field, problem_);
     reader("term", position.term);
     reader("index", position.index);
@@ -263,7 +263,7 @@ struct Acceptor : nlohmann::json_sax<AnyJson> {
 };
 
 Diagnostic error_at(std::size_t line, std::size_t column, std::string what, std::string right) {
-  if (!right.empty()) right = "right would be " + right;
+  if (!right.empty()) right = "expected " + right;
   return {.line = line, .column = column, .message = std::move(what), .hint = std::move(right)};
 }
 
@@ -303,7 +303,7 @@ class FileReader {
     Acceptor acceptor;
     (void)AnyJson::sax_parse(text.begin(), text.end(), &acceptor);
     error_ = error_at(line_, std::min(acceptor.trouble, text.size() + 1), "this is not JSON",
-                      "one JSON object a line");
+                      "one JSON object per line");
   }
   static std::size_t column_of(const std::string& field, std::string_view text) {
     const std::size_t found = text.find('"' + field + '"');
@@ -317,11 +317,11 @@ class FileReader {
     std::uint64_t version = 0;
     reader("schema", schema);
     if (schema != "raft-trace")
-      problem.say("schema", "this is not a trace of ours",
+      problem.say("schema", "this file is not a Raft trace",
                   "a first line with \"schema\":\"raft-trace\"");
     reader("version", version);
     if (version != TraceHeader::current_version) {
-      problem.say("version", "version " + std::to_string(version) + " is unknown here",
+      problem.say("version", "version " + std::to_string(version) + " is not supported",
                   "version " + std::to_string(TraceHeader::current_version));
     }
     reader("title", trace_.header.title);
@@ -352,7 +352,8 @@ class FileReader {
                   std::to_string(trace_.events.size()));
     }
     if (at < now_ || at > std::uint64_t{1} << 62) {
-      problem.say("t", "time does not go on", "at least " + std::to_string(now_));
+      problem.say("t", "the timestamp is out of order or too large",
+                  "at least " + std::to_string(now_));
     }
     now_ = at;
     event.at = VirtualTime(static_cast<std::int64_t>(std::min(at, std::uint64_t{1} << 62)));
@@ -362,7 +363,7 @@ class FileReader {
     std::vector<std::uint64_t> counts;
     reader("clock", counts);
     if (counts.size() > ServerId::highest) {
-      problem.say("clock", "this is no clock of a trace", "at most 64 counts");
+      problem.say("clock", "the vector clock is too long", "at most 64 counts");
     }
     if (!problem.found()) event.clock = VectorClock(std::move(counts));
   }

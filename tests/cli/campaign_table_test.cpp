@@ -5,6 +5,7 @@
 
 #include <string>
 
+#include "campaign/trouble.h"
 #include "simulation/catalogue.h"
 
 namespace raft::campaign_table_test {
@@ -25,7 +26,7 @@ std::string table_of(const Tally& tally) {
 
 TEST(CampaignTable, BeforeTheFirstSeedEverythingIsNothing) {
   EXPECT_THAT(table_of({}),
-              AllOf(HasSubstr("raft, no seed\n"), HasSubstr("0 sent, 0 lost, 0 twice"),
+              AllOf(HasSubstr("raft, no seeds\n"), HasSubstr("0 sent, 0 lost, 0 duplicated"),
                     HasSubstr("0.0 % of the clients' time")));
 }
 
@@ -33,6 +34,15 @@ TEST(CampaignTable, TheSeedsAreNamedByTheFirstAndTheLast) {
   Tally tally;
   tally.runs = 3;
   EXPECT_THAT(table_of(tally), HasSubstr("raft, seeds 5 to 7\n"));
+}
+
+TEST(CampaignTable, LabelsAFaultWithoutChangingItsJsonKey) {
+  EXPECT_THAT(table_of({}), AllOf(HasSubstr("clock drift"), Not(HasSubstr("wrong clocks"))));
+  CampaignPlan plan;
+  plan.node = *find_node_type("raft");
+  CampaignResult result;
+  result.tally.troubles.assign(troubles().size(), 1);
+  EXPECT_THAT(campaign_json(plan, result, nullptr, ""), HasSubstr("\"wrong clocks\": 1"));
 }
 
 TEST(CampaignTable, HistoriesThatNobodyCouldJudgeAreTold) {

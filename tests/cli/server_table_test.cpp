@@ -38,7 +38,7 @@ TEST(ServerTable, AServerThatIsPausedOrStoppedSaysSo) {
             "      role              term  vote  commit  log\n"
             "  S1  leader            1     S1    #1      1:-\n"
             "  S2  follower, paused  1     S1    #1      1:-\n"
-            "  S3  stopped           1     S1    #0      1:-\n");
+            "  S3  crashed           1     S1    #0      1:-\n");
 }
 
 TEST(ServerTable, ALogIsShownWholeWhereThereIsRoom) {
@@ -48,7 +48,7 @@ TEST(ServerTable, ALogIsShownWholeWhereThereIsRoom) {
 
 TEST(ServerTable, OnANarrowScreenTheEndOfALogIsShown) {
   EXPECT_THAT(server_table(stage_with_a_long_log(), Screen{.width = 60}),
-              HasSubstr("  2 before, 1:y=2, 1:z=3\n"));
+              HasSubstr("  2 earlier, 1:y=2, 1:z=3\n"));
 }
 
 TEST(ServerTable, WhatALogHasGivenUpStandsBefore) {
@@ -57,13 +57,13 @@ TEST(ServerTable, WhatALogHasGivenUpStandsBefore) {
   s.deliver_all();
   s.propose(S1, "x=1");
   s.deliver_all();
-  EXPECT_THAT(server_table(s, Screen{}), HasSubstr("#2      2 before\n"));
+  EXPECT_THAT(server_table(s, Screen{}), HasSubstr("#2      2 earlier\n"));
   s.propose(S1, "y=2");
-  EXPECT_THAT(server_table(s, Screen{}), HasSubstr("#2      2 before, 1:y=2\n"));
+  EXPECT_THAT(server_table(s, Screen{}), HasSubstr("#2      2 earlier, 1:y=2\n"));
 }
 
 TEST(FlightTable, WithoutMessagesItSaysSo) {
-  EXPECT_EQ(flight_table(stage_with_a_leader(), Screen{}), "  No message is on its way.\n");
+  EXPECT_EQ(flight_table(stage_with_a_leader(), Screen{}), "  No messages are in flight.\n");
 }
 
 }  // namespace

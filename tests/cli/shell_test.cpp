@@ -88,9 +88,9 @@ TEST(Shell, UndoGoesBackToTheStateBefore) {
 
 TEST(Shell, UndoNamesTheLineAsItWasTyped) {
   Shell s = session();
-  EXPECT_EQ(type(s, {"expect leader", "undo"}), "  taken back: expect leader\n");
-  EXPECT_EQ(type(s, {"propose S1 x=1", "undo"}), "  taken back: propose S1 x=1\n");
-  EXPECT_EQ(type(s, {"seed 9", "undo"}), "  taken back: seed 9\n");
+  EXPECT_EQ(type(s, {"expect leader", "undo"}), "  undone: expect leader\n");
+  EXPECT_EQ(type(s, {"propose S1 x=1", "undo"}), "  undone: propose S1 x=1\n");
+  EXPECT_EQ(type(s, {"seed 9", "undo"}), "  undone: seed 9\n");
 }
 
 TEST(Shell, AnUnknownWordLeadsToTheOneThatWasMeantOrToHelp) {
@@ -154,7 +154,7 @@ TEST(Shell, WhatIsTriedAndFailsIsToldAndIsNoFailure) {
   Shell s = session();
   EXPECT_THAT(type(s, {"crash S2", "try crash S2"}), HasSubstr("S2 has already crashed"));
   EXPECT_THAT(type(s, {"try propose S1 x=1"}), HasSubstr("S1 rejected the request: not leader"));
-  EXPECT_THAT(type(s, {"try run until leader within 1ms"}), HasSubstr("did not come about"));
+  EXPECT_THAT(type(s, {"try run until leader within 1ms"}), HasSubstr("did not happen"));
   EXPECT_TRUE(s.passed());
   EXPECT_THAT(s.scenario(), HasSubstr("\ntry crash S2\ntry propose S1 x=1\ntry run until"));
   EXPECT_TRUE(run_scenario(*parse_scenario(s.scenario(), "saved")).passed());
@@ -167,7 +167,7 @@ TEST(Shell, ABlockIsPerformedWhenItEnds) {
   EXPECT_THAT(type(s, {"deliver all", "end"}), HasSubstr("x=3"));
   type(s, {"expect value x = 3"});
   EXPECT_TRUE(s.passed());
-  EXPECT_THAT(type(s, {"undo", "undo"}), HasSubstr("taken back: deliver all"));
+  EXPECT_THAT(type(s, {"undo", "undo"}), HasSubstr("undone: deliver all"));
   EXPECT_THAT(s.scenario(), HasSubstr("\ncall A leader\npropose A x=1\ndeliver all\n"));
   EXPECT_TRUE(run_scenario(*parse_scenario(s.scenario(), "saved")).passed());
 }
@@ -232,7 +232,7 @@ TEST(Shell, ARunThatHasEndedCanStillBeTalkedAbout) {
   type(s, {"timeout S1", "deliver all", "hold ->S3", "propose S1 x=1", "deliver all", "crash S1",
            "release", "timeout S3", "deliver", "deliver"});
   EXPECT_THAT(type(s, {"note \"S3 leads without x=1\""}), HasSubstr("S3 leads without x=1"));
-  EXPECT_THAT(s.enter("crash S2").text, HasSubstr("take back the last line with undo"));
+  EXPECT_THAT(s.enter("crash S2").text, HasSubstr("use 'undo' to go back"));
 }
 
 TEST(Shell, EveryLineCanBeTakenBack) {
@@ -241,7 +241,7 @@ TEST(Shell, EveryLineCanBeTakenBack) {
   for (int i = 0; i < 200; ++i) type(s, {"undo"});
   EXPECT_THAT(s.scenario(), EndsWith("\n\nrun 1us\nrun 1us\nrun 1us\n"));
   type(s, {"undo", "undo", "undo"});
-  EXPECT_THAT(s.enter("undo").text, HasSubstr("nothing is left to undo"));
+  EXPECT_THAT(s.enter("undo").text, HasSubstr("nothing to undo"));
 }
 
 TEST(Shell, WhatCannotBeWrittenIsABadLineAndTheSessionGoesOn) {
@@ -269,7 +269,7 @@ TEST(Shell, HelpKnowsEveryVerbAndItself) {
   Shell s = session();
   EXPECT_THAT(type(s, {"help"}), AllOf(HasSubstr("partition"), HasSubstr("undo")));
   EXPECT_THAT(type(s, {"help deliver"}), HasSubstr("deliver all"));
-  EXPECT_EQ(type(s, {"help flights"}), "  flights\n\n  Which messages are on their way.\n");
+  EXPECT_EQ(type(s, {"help flights"}), "  flights\n\n  List the messages in flight.\n");
   EXPECT_THAT(type(s, {"help leader"}), AllOf(HasSubstr("no leader"), HasSubstr("condition")));
   EXPECT_THAT(type(s, {"help voters"}),
               AllOf(HasSubstr("voters SERVERS"), HasSubstr("voters SERVER = {SERVERS}")));
@@ -296,7 +296,7 @@ TEST(Shell, ACommandOfTheShellSaysHowItIsTyped) {
   for (const char* line : {"save", "trace", "undo twice"}) {
     EXPECT_EQ(s.enter(line).kind, ShellReply::Kind::bad) << line;
   }
-  EXPECT_THAT(s.enter("save").text, HasSubstr("say it like this: save"));
+  EXPECT_THAT(s.enter("save").text, HasSubstr("usage: save FILE"));
 }
 
 }  // namespace

@@ -34,8 +34,8 @@ TEST(AWriteAheadLog, IsToldRecordByRecord) {
   EXPECT_EQ(text,
             "0000000000000001.wal  member 3 of cluster 7, 4,096 bytes\n"
             "     512  a batch of 1 sector\n"
-            "          the segment begins; before it the log ended at index 0, term 0\n"
-            "          term 0, voted for nobody\n"
+            "          start of segment; the log before it ends at index 0, term 0\n"
+            "          term 0, no vote\n"
             "          the log starts after index 0, term 0\n"
             "          term 1, voted for S2\n"
             "    1024  a batch of 1 sector\n"
@@ -43,17 +43,17 @@ TEST(AWriteAheadLog, IsToldRecordByRecord) {
             "                  1  term 1  command, 3 bytes: x=1\n"
             "                  2  term 1  no-op\n"
             "    1536  a batch of 1 sector\n"
-            "          after index 1, term 1: the log ends there\n"
-            "    2048  nothing is written from here on\n");
+            "          after index 1, term 1: truncate the log\n"
+            "    2048  end of data\n");
 }
 
 TEST(AWriteAheadLog, IsSummedUp) {
   const Server server = server_with_three_saves();
   EXPECT_EQ(verified_wal(server.disk, ""),
             "member 3 of cluster 7: 1 segment; term 1, voted for S2; entries 1 to 1");
-  EXPECT_EQ(verified_wal(server.disk, segment_name(1)), "every batch is whole");
+  EXPECT_EQ(verified_wal(server.disk, segment_name(1)), "every batch is complete");
   EXPECT_EQ(verified_wal(SimulatedDisk(), ""),
-            "no segment: a member that starts here remembers nothing");
+            "no segments: a member would start with an empty log");
 }
 
 TEST(ALogWithoutItsSegments, IsNotSound) {
@@ -88,7 +88,7 @@ TEST(ATornLog, IsSound) {
   EXPECT_TRUE(list_wal(server.disk, "", text));
   EXPECT_THAT(text, HasSubstr("    2048  a torn batch"));
   EXPECT_THAT(*verified_wal(server.disk, ""), HasSubstr("a torn batch at byte 2048 of 0000000"));
-  EXPECT_THAT(*verified_wal(server.disk, segment_name(1)), HasSubstr("but the last, torn one"));
+  EXPECT_THAT(*verified_wal(server.disk, segment_name(1)), HasSubstr("the last, which is torn"));
 }
 
 void write_snapshot(SimulatedDisk& disk, LogPosition last, const std::string& state) {
@@ -115,11 +115,11 @@ TEST(ALogThatBeginsLater, IsSoundWithTheSnapshotOfWhatWasBefore) {
               HasSubstr("the log begins after index 1, and there is no snapshot: the entries "
                         "before it are missing"));
   write_snapshot(server.disk, {{1}, {1}}, "x=1");
-  EXPECT_THAT(*verified_wal(server.disk, ""), HasSubstr("; a snapshot of the state after index 1"));
+  EXPECT_THAT(*verified_wal(server.disk, ""), HasSubstr("; a snapshot up to index 1"));
   std::string text;
   ASSERT_TRUE(list_wal(server.disk, "", text));
   EXPECT_THAT(text, testing::StartsWith(
-                        "0000000000000001.snapshot  the state after index 1, term 1, 3 bytes\n"));
+                        "0000000000000001.snapshot  snapshot up to index 1, term 1, 3 bytes\n"));
 }
 
 TEST(ASnapshotThatIsDamaged, MakesTheDirectoryUnsound) {

@@ -147,7 +147,7 @@ TEST(Search, AStageWhoseServersDoNotAllRunIsNoBeginning) {
   const ScenarioRun run = run_scenario(opening("timeout S1\ncrash S2\n"));
   const auto beginning = begin_at(run.stage(), {});
   ASSERT_FALSE(beginning);
-  EXPECT_EQ(beginning.error(), "S2 is stopped; let 'restart S2' follow");
+  EXPECT_EQ(beginning.error(), "S2 has crashed; append 'restart S2'");
 }
 
 TEST(Search, NothingIsLeftToChanceAtTheBeginning) {
@@ -167,12 +167,12 @@ TEST(Search, WhatIsInTheWayAtTheBeginningIsNamedWithItsRemedy) {
     const auto beginning = begin_at(run_scenario(opening(text)).stage(), {});
     return beginning ? "" : beginning.error();
   };
-  EXPECT_EQ(refused("pause S3\n"), "S3 is paused; let 'resume S3' follow");
+  EXPECT_EQ(refused("pause S3\n"), "S3 is paused; append 'resume S3'");
   EXPECT_EQ(refused("servers 2\njoin S5\n"),
-            "the servers are S1 S2 S5, and not the first so many; give the newcomers the next ids");
+            "the server IDs S1 S2 S5 have a gap; number the servers consecutively");
   EXPECT_EQ(refused("heal\ndisk S2 stuck\ntimeout S2\ndisk S2 well\n"), "");
   EXPECT_EQ(refused("heal\ndisk S2 stuck\ntimeout S2\n"),
-            "S2's disk is not well; let 'disk well' follow");
+            "S2's disk is slow or faulty; append 'disk well'");
 }
 
 TEST(Search, AMessageThatWillBeLostIsNotOnItsWay) {

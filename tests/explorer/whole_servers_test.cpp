@@ -151,7 +151,7 @@ TEST(WholeServers, JoinBeforeTheSearch) {
   const ScenarioRun run = run_scenario(opening(two));
   const auto refused = begin_at(run.stage(), {.changes = 1, .newcomers = 1});
   ASSERT_FALSE(refused);
-  EXPECT_THAT(refused.error(), HasSubstr("let 'join S3' stand in the scenario"));
+  EXPECT_THAT(refused.error(), HasSubstr("add 'join S3' to the --from scenario"));
   const std::string joined = std::string(two) + "timeout S1\ndeliver all\njoin S3\n";
   EXPECT_EQ(explore(joined, {.terms = 1, .changes = 1}).end, SearchEnd::exhausted);
 }

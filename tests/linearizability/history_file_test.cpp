@@ -77,7 +77,7 @@ TEST(HistoryFile, TheTextNothingIsNotNull) {
   EXPECT_THAT(outcome(sequential_json({put_nothing, get_null})),
               HasSubstr(R"(found no x at 20..25, but x was "nothing" already)"));
   EXPECT_EQ(outcome(sequential_json({get_null, put_nothing, get_nothing})), "ok");
-  EXPECT_THAT(outcome(sequential_json({get_nothing})), HasSubstr("nobody ever wrote that"));
+  EXPECT_THAT(outcome(sequential_json({get_nothing})), HasSubstr("no operation wrote that value"));
   const std::string front = R"("op":"append","value":"not")";
   const std::string back = R"("op":"append","value":"hing")";
   EXPECT_EQ(outcome(sequential_json({front, back, get_nothing})), "ok");
@@ -117,7 +117,7 @@ TEST(HistoryFile, AResultThatTheOperationCannotHaveIsBadInput) {
     }
   }
   EXPECT_THAT(rejection(sequential_json({R"("op":"add","value":1,"output":"failed")"})),
-              HasSubstr("'output' is no whole number"));
+              HasSubstr("'output' is not an integer"));
   EXPECT_THAT(rejection(sequential_json({R"("op":"add","value":18446744073709551615,"output":1)"})),
               HasSubstr("a signed 64-bit integer"));
 }

@@ -59,46 +59,45 @@ TEST(HistoryLines, OfARegisterHaveOneKeyAtMost) {
                             R"({"client":1,"op":"get","key":"y","call":2,"return":null})";
   EXPECT_EQ(mistake(lines, HistoryModel::register_),
             (Diagnostic{.line = 2,
-                        .message = "a register has no second key",
-                        .hint = "right would be the same key; or --model kv"}));
+                        .message = "a register can have only one key",
+                        .hint = "expected the same key; or --model kv"}));
   EXPECT_EQ(read(lines).size(), 2u);
 }
 
 TEST(HistoryLines, EachMistakeIsNamedWithItsLineAndWhatWouldBeRight) {
   const auto error = mistake("\n\nhello\n");
   EXPECT_EQ(error.line, 3u);
-  EXPECT_EQ(error.message, "this is no JSON object");
+  EXPECT_EQ(error.message, "this line is not a JSON object");
   EXPECT_EQ(mistake(R"({"op":"get"})").message, "'client' is missing");
-  EXPECT_EQ(mistake(R"({"client":-1,"op":"get"})").message, "'client' is no number of a client");
-  EXPECT_EQ(mistake(R"({"client":1,"op":"read"})").message, "'op' is no operation");
-  EXPECT_EQ(mistake(R"({"client":1,"op":7})").message, "'op' is no operation");
+  EXPECT_EQ(mistake(R"({"client":-1,"op":"get"})").message, "'client' is not a valid client ID");
+  EXPECT_EQ(mistake(R"({"client":1,"op":"read"})").message, "'op' is not a known operation");
+  EXPECT_EQ(mistake(R"({"client":1,"op":7})").message, "'op' is not a known operation");
   EXPECT_EQ(mistake(R"({"client":1,"op":"get"})").message, "'key' is missing");
   EXPECT_EQ(mistake(R"({"client":1,"op":"put","key":"x"})").message, "'value' is missing");
   EXPECT_EQ(mistake(R"({"client":1,"op":"put","key":"x","value":[]})").message,
-            "'value' is no text");
+            "'value' is not a string");
   EXPECT_EQ(mistake(R"({"client":1,"op":"add","key":"x","value":"a"})").message,
-            "'value' is no whole number");
+            "'value' is not an integer");
 }
 
 TEST(HistoryLines, TimesAndAnswersAreChecked) {
   const std::string get = R"({"client":1,"op":"get","key":"x",)";
   EXPECT_EQ(mistake(get + R"("call":1})").message, "'return' is missing");
-  EXPECT_EQ(mistake(get + R"("call":1.5,"return":2})").message, "'call' is no moment");
-  EXPECT_EQ(mistake(get + R"("call":5,"return":4})").message, "it returned before it was called");
+  EXPECT_EQ(mistake(get + R"("call":1.5,"return":2})").message, "'call' is not a timestamp");
+  EXPECT_EQ(mistake(get + R"("call":5,"return":4})").message, "'return' is earlier than 'call'");
   EXPECT_EQ(mistake(get + R"("call":18446744073709551615,"return":null})").message,
-            "'call' is no moment");
-  EXPECT_EQ(mistake(get + R"("call":1,"return":2})").message,
-            "there is no 'output' that it could have had");
+            "'call' is not a timestamp");
+  EXPECT_EQ(mistake(get + R"("call":1,"return":2})").message, "'output' is missing or not valid");
   EXPECT_EQ(mistake(R"({"client":1,"op":"cas","key":"x","expect":1,"value":2,"output":"maybe",)"
                     R"("call":1,"return":2})")
                 .hint,
-            R"(right would be true or false, or "ok" or "failed")");
+            R"(expected true or false, or "ok" or "failed")");
 }
 
 TEST(HistoryLines, ATextHasALimit) {
   const std::string key(longest_history_text + 1, 'k');
   EXPECT_EQ(mistake(R"({"client":1,"op":"get","key":")" + key + R"("})").hint,
-            "right would be at most 10000");
+            "expected at most 10000");
 }
 
 TEST(HistoryLines, ThatWereWrittenAreReadTheSame) {

@@ -81,7 +81,8 @@ TEST(Linearizability, AWriteThatIsGoneIsFound) {
 TEST(Linearizability, AReadOfWhatNobodyWroteIsFound) {
   const Operations dirty{called(1, "x=1", "ok", 0, 10), called(2, "get x", "9", 15, 20)};
   EXPECT_EQ(verdict(dirty), Verdict::not_linearizable);
-  EXPECT_THAT(why(dirty), HasSubstr("client 2 read x=9 at 15..20, but nobody ever wrote that"));
+  EXPECT_THAT(why(dirty),
+              HasSubstr("client 2 read x=9 at 15..20, but no operation wrote that value"));
 }
 
 TEST(Linearizability, AReadOfWhatIsWrittenOnlyLaterIsFound) {
@@ -220,7 +221,7 @@ TEST(Linearizability, WhatIsUndecidedIsNamedWithWhatMakesItHard) {
   EXPECT_EQ(both.undecided[0].operations, 3u);
   EXPECT_EQ(both.undecided[0].most_at_once, 2u);
   EXPECT_EQ(both.undecided[0].unknown_outcomes, 1u);
-  EXPECT_THAT(explanation(both), HasSubstr("is unknown after 1 steps: undecided is key x"));
+  EXPECT_THAT(explanation(both), HasSubstr("is unknown after 1 steps for key x"));
 }
 
 // ---- many clients on a few keys

@@ -73,20 +73,20 @@ TEST(json_lines, the_checked_in_file_has_every_kind_and_is_what_we_write) {
 TEST(json_lines, an_unknown_version_is_refused) {
   const Diagnostic error = error_of(R"({"schema":"raft-trace","version":2})");
   EXPECT_EQ(error.line, 1u);
-  EXPECT_EQ(error.message, "version 2 is unknown here");
-  EXPECT_EQ(error.hint, "right would be version 1");
+  EXPECT_EQ(error.message, "version 2 is not supported");
+  EXPECT_EQ(error.hint, "expected version 1");
 }
 
 TEST(json_lines, an_error_names_line_column_and_what_would_be_right) {
   const std::string sent = R"({"seq":1,"t":0,"kind":"sentt"})";
   EXPECT_THAT(error_of(with_event(sent)).text(),
-              HasSubstr(":2:16: there is no kind 'sentt'\n  right would be one of sent"));
+              HasSubstr(":2:16: unknown kind 'sentt'\n  expected one of sent"));
   EXPECT_EQ(error_of(with_event("{\"seq\":1,,}")).column, 10u);
   EXPECT_EQ(error_of(with_event(R"({"seq":1,"t":0,"kind":"voted","term":2})")).message,
             "the field 'candidate' is missing");
   EXPECT_EQ(error_of(with_event(R"({"seq":1,"t":0,"server":"S65","kind":"joined"})")).hint,
-            "right would be \"S1\" to \"S64\"");
-  EXPECT_EQ(error_of(with_event(R"({"seq":3,"t":0,"kind":"healed"})")).hint, "right would be 1");
+            "expected \"S1\" to \"S64\"");
+  EXPECT_EQ(error_of(with_event(R"({"seq":3,"t":0,"kind":"healed"})")).hint, "expected 1");
   EXPECT_EQ(error_of("").line, 1u);
 }
 
@@ -95,7 +95,7 @@ TEST(json_lines, what_is_no_event_is_named) {
   const std::string sent = R"({"seq":1,"t":0,"server":"S1","kind":"sent","msg":1,"from":"S1",)"
                            R"("to":"S2","term":1,"type":"AppendEntries",)";
   EXPECT_EQ(what("7"), "the line is not an object");
-  EXPECT_THAT(what(sent + R"("prev":4,"entries":[],"commit":0})"), HasSubstr("place in a log"));
+  EXPECT_THAT(what(sent + R"("prev":4,"entries":[],"commit":0})"), HasSubstr("log position"));
   EXPECT_EQ(what(sent + R"("prev":{"term":0,"index":0},"entries":[7],"commit":0})"),
             "an entry is not an object");
   EXPECT_EQ(
@@ -104,7 +104,7 @@ TEST(json_lines, what_is_no_event_is_named) {
   std::string clock = "0";
   for (int server = 2; server <= 65; ++server) clock += ",0";
   EXPECT_EQ(what(R"({"seq":1,"t":0,"server":"S1","kind":"joined","clock":[)" + clock + "]}"),
-            "this is no clock of a trace");
+            "the vector clock is too long");
 }
 
 TEST(json_lines, a_cut_off_file_is_an_error_or_a_shorter_trace_and_never_a_crash) {

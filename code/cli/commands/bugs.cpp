@@ -36,8 +36,8 @@ std::string heading(std::string_view group) {
 
 void print_list(const Screen& screen) {
   fmt::print(
-      "Known bugs, each in a node that is right but for it.\n{}\n",
-      as_typed("'raft bugs NAME' tells all of one; 'raft run FILE --bug NAME' lets it loose."));
+      "Each known bug runs in a node that is otherwise correct.\n{}\n",
+      as_typed("'raft bugs NAME' describes a bug, and 'raft run FILE --bug NAME' enables it."));
   for (const std::string& group : bug_groups()) {
     fmt::print("\n{}\n", bold(screen, heading(group)));
     for (const Bug& bug : all_bugs()) {
@@ -51,7 +51,7 @@ void print_list(const Screen& screen) {
 }
 
 std::string who_finds(const Bug& bug) {
-  return "by a campaign, within " + counted(bug.seeds, "seed");
+  return "by the fuzzer, within " + counted(bug.seeds, "seed");
 }
 
 std::string how_to_see(const Bug& bug) {
@@ -86,21 +86,28 @@ int bugs_command(const BugsOptions& options) {
 
 // ---- its words and options
 
-constexpr const char* bugs_examples = R"(Examples:
-  raft bugs                            all of them, by group
-  raft bugs vote-not-saved             what it does, where it happened, how to see it
+constexpr const char* bugs_examples =
+    R"(Each bug is a deliberate mistake in the library. Most come from real systems.
+Enable one with the --bug option of run, shell, campaign or explore.
+
+Examples:
+  raft bugs
+      List all bugs by group.
+  raft bugs vote-not-saved
+      Show what this bug does, where it comes from and how to reproduce it.
   raft run tests/bugs/compares-both.raft --bug compares-both
-                                       what it does to a scenario
-  raft shell --bug counts-refusals     lead a cluster that has it)";
+      Run a scenario that exposes a bug.
+  raft shell --bug counts-refusals
+      Control a cluster that has a bug.)";
 
 }  // namespace
 
 void add_bugs(CLI::App& app, Chosen& chosen) {
   const auto options = std::make_shared<BugsOptions>();
-  CLI::App& command = *app.add_subcommand("bugs", "Show the known bugs");
+  CLI::App& command = *app.add_subcommand("bugs", "List the known bugs that you can enable");
   command.alias("zoo");  // its name in the first release
   command.footer(bugs_examples);
-  command.add_option("BUG", options->bug, "Tell all of this one");
+  command.add_option("BUG", options->bug, "Name of the bug to describe (default: list all)");
   choose(command, chosen, options, bugs_command);
 }
 

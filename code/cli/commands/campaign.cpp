@@ -4,11 +4,13 @@
 #include "campaign/campaign.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <filesystem>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 #include "campaign/shorten.h"
 #include "cli/commands/command.h"
@@ -41,11 +43,13 @@ struct CampaignOptions {
 std::expected<const NodeType*, std::string> node_for(const CampaignOptions& options) {
   auto node = chosen_node(options.node, "raft");
   if (!node) return node;
-  if (std::ranges::find((*node)->parts, "Replication") == (*node)->parts.end()) {
-    return std::unexpected(fmt::format(
-        "node '{}' commits nothing, and a campaign demands that something is committed; "
-        "choose from replication, safety, membership, raft",
-        (*node)->name));
+  if (!(*node)->replicates) {
+    std::vector<std::string> suitable = plain_nodes_first();
+    std::erase_if(suitable,
+                  [](const std::string& name) { return !(*find_node_type(name))->replicates; });
+    return std::unexpected(
+        fmt::format("node '{}' does not commit entries, which the fuzzer requires; choose from {}",
+                    (*node)->name, fmt::join(suitable, ", ")));
   }
   return node;
 }
@@ -54,7 +58,7 @@ std::expected<void, std::string> make_folder(const std::string& folder) {
   std::error_code error;
   std::filesystem::create_directories(folder, error);
   if (std::filesystem::is_directory(folder)) return {};
-  return std::unexpected(fmt::format("cannot make the folder '{}': {}", folder,
+  return std::unexpected(fmt::format("cannot create the directory '{}': {}", folder,
                                      error ? error.message() : "a file has that name"));
 }
 
@@ -69,8 +73,8 @@ std::string comment_of(const CampaignPlan& plan, const DrawnRun& run, const Shor
   std::string text =
       fmt::format("# raft campaign{} --first {} --seeds 1\n# Seed {} fails: {}.\n",
                   node_as_options(*plan.node), run.seed, run.seed, run.failure->what);
-  text +=
-      fmt::format("# {} of its {} lines are left.", shortened.lines.size(), shortened.lines_before);
+  text += fmt::format("# Shrunk to {} of its {} lines.", shortened.lines.size(),
+                      shortened.lines_before);
   return text +
          (shortened.passes_on_complete ? " The complete node passes this scenario.\n" : "\n");
 }
@@ -79,11 +83,11 @@ std::string report_of(const CampaignPlan& plan, const DrawnRun& run, const Short
                       const std::string& file) {
   const std::string replay = as_typed("raft run " + shell_word(file)) + options_of(*plan.node);
   if (!shortened.violation) {
-    return fmt::format("Seed {} has failed.\n\n  {}\n\nTo see it again:\n  {}\n", run.seed,
+    return fmt::format("Seed {} failed.\n\n  {}\n\nTo see it again:\n  {}\n", run.seed,
                        shortened.failure, replay);
   }
   return violation_report(*shortened.violation,
-                          {.run = fmt::format("seed {} of a campaign", run.seed),
+                          {.run = fmt::format("seed {} of the fuzzer", run.seed),
                            .node = *plan.node,
                            .seed = run.seed,
                            .schedule = shortened.lines,
@@ -95,8 +99,8 @@ ShortRun shorten_shown(const CampaignPlan& plan, const DrawnRun& run, CampaignPr
   const auto going_on = [&] {
     ++trials;
     if (trials % 20 == 0) {
-      progress.show(fmt::format("Seed {} fails: {}. Its {} lines are being made fewer: trial {}",
-                                run.seed, run.failure->what, run.lines.size(), trials));
+      progress.show(fmt::format("Seed {} failed: {}. Shrinking its {} lines: attempt {}", run.seed,
+                                run.failure->what, run.lines.size(), trials));
     }
     return !Interrupt::requested();
   };
@@ -120,17 +124,16 @@ int end_with(const CampaignOptions& options, const CampaignPlan& plan, const Cam
 
 void tell_rates(const Tally& tally, double seconds, unsigned jobs) {
   const double time = std::max(seconds, 0.001);
-  fmt::print("\n{:.1f} s with {}: {:.0f} seeds and {:.0f} messages a second\n", seconds,
+  fmt::print("\n{:.1f} s with {}: {:.0f} seeds and {:.0f} messages per second\n", seconds,
              counted(jobs, "thread"), static_cast<double>(tally.runs) / time,
              static_cast<double>(tally.messages_sent) / time);
 }
 
 void tell_verdict(const CampaignPlan& plan, const CampaignResult& result, const Screen& screen) {
   if (Interrupt::requested()) {
-    fmt::print("Interrupted: {} of {} seeds, and none has failed.\n", result.tally.runs,
-               plan.seeds);
+    fmt::print("Interrupted after {} of {} seeds. None failed.\n", result.tally.runs, plan.seeds);
   } else {
-    fmt::print("{}\n", green(screen, "No seed has failed."));
+    fmt::print("{}\n", green(screen, "All seeds passed."));
   }
 }
 
@@ -165,7 +168,7 @@ int campaign_command(const CampaignOptions& options) {
   const auto written =
       write_file(file, comment_of(plan, run, shortened) + text_of(shortened.lines));
   if (!written) return refuse(written.error());
-  fmt::print("\n{}\n\nIts scenario is in {}. To draw it:\n  {}{} --quiet --trace {}\n",
+  fmt::print("\n{}\n\nThe scenario is saved in {}. To draw it:\n  {}{} --quiet --trace {}\n",
              report_of(plan, run, shortened, file), file, as_typed("raft run " + shell_word(file)),
              options_of(*plan.node),
              shell_word(std::filesystem::path(file).replace_extension(".svg").string()));
@@ -174,50 +177,53 @@ int campaign_command(const CampaignOptions& options) {
 
 // ---- its words and options
 
-constexpr const char* campaign_examples = R"(Examples:
-  raft campaign                        1000 seeds on the whole of Raft
-  raft campaign --without CommitCurrentTermOnly
-                                       how long until the missing rule shows?
-  raft campaign --bug counts-refusals  the same of a bug ('raft bugs' lists them)
-  raft campaign --node safety --seeds 20000 --first 1000
-                                       the seeds 1000 to 20999 of chapter 4's node
-  raft campaign --seeds 5000 --json report.json
+constexpr const char* campaign_examples =
+    R"(The fuzzer generates one scenario from each seed. It picks the cluster size,
+timing, network, disks and clients, and then runs 3 to 6 rounds. Each round
+injects 4 to 12 faults, such as partitions, crashes, pauses, stuck disks, stale
+messages, membership changes and replays of real incidents. It then repairs a
+majority, which must elect a stable leader and commit within a deadline.
 
-A seed is a scenario, drawn by chance: servers, timing, network, disks and clients;
-then 3 to 6 rounds. Each has 4 to 12 troubles, such as partitions, crashes, pauses,
-stuck disks, stale messages, changes of the members, and the shapes in which real
-systems have failed. Every invariant is checked after every step. Then a majority is
-mended, and must elect a leader that stays and commit within a stated time. In the
-end all servers must agree, and what the clients saw must be linearizable.
-Of a node with pre-vote liveness is demanded all the time ('liveness on' in the
-scenario), whatever servers that are no members any more do meanwhile.
+The invariants are checked after every step. At the end, all servers must agree
+and the clients' history must be linearizable. Nodes with pre-vote must also
+satisfy the liveness properties throughout, even if removed servers interfere.
 
-A seed that fails becomes a file, campaign-SEED.raft, without the lines that were
-found to be needless. That is most of them, unless the failure hangs on chance, of
-which each line takes a part.
-'raft run' shows it, 'raft run --trace' draws it.
+The fuzzer stops at the first seed that fails. It shrinks the scenario by
+removing unnecessary lines and saves it as campaign-SEED.raft, which you can
+replay with 'raft run'. Failures that depend on exact timing shrink less.
 
-Returns 0 if no seed failed, 1 if one did, 2 after bad input, 130 after Ctrl-C.)";
+Examples:
+  raft campaign --node plain-membership --seeds 100
+      Test the plain Raft of chapter 5.
+  raft campaign --node plain-safety --without election-restriction
+      See how soon the fuzzer notices that a rule is disabled.
+  raft campaign --bug counts-refusals
+      Do the same for a known bug.
+  raft campaign --first 1000 --seeds 5000 --json report.json
+      Test the library with seeds 1000 to 5999 and save the statistics.
+
+Exit codes: 0 all seeds passed; 1 a seed failed; 2 bad input; 130 interrupted.)";
 
 }  // namespace
 
 void add_campaign(CLI::App& app, Chosen& chosen) {
   const auto options = std::make_shared<CampaignOptions>();
-  CLI::App& command = *app.add_subcommand("campaign", "Draw thousands of runs full of trouble");
+  CLI::App& command =
+      *app.add_subcommand("campaign", "Fuzz a node with random scenarios full of faults");
   command.footer(campaign_examples);
   add_node_choice(command, options->node);
-  command.add_option("--seeds", options->seeds, "How many runs (1000)")
+  command.add_option("--seeds", options->seeds, "Number of seeds to run (default: 1000)")
       ->check(whole_number() & CLI::Range(1, 1'000'000'000).description(""))
       ->type_name("N");
-  command.add_option("--first", options->first_seed, "The first seed (1)")
+  command.add_option("--first", options->first_seed, "First seed (default: 1)")
       ->check(whole_number())
       ->type_name("S");
-  command.add_option("--jobs", options->jobs, "How many at once (one a core)")
+  command.add_option("--jobs", options->jobs, "Number of threads (default: one per core)")
       ->check(whole_number() & CLI::Range(1, 1024).description(""))
       ->type_name("J");
-  command.add_option("--json", options->json_file, "Write all numbers to this file")
+  command.add_option("--json", options->json_file, "Write the statistics to this file as JSON")
       ->type_name("FILE");
-  command.add_option("--keep", options->keep, "The folder for a failing scenario (this one)")
+  command.add_option("--keep", options->keep, "Directory for a failing scenario (default: .)")
       ->type_name("DIR");
   choose(command, chosen, options, campaign_command);
 }

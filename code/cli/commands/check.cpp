@@ -36,7 +36,7 @@ std::string subject(const Linearizability& found, HistoryModel model) {
       counted(found.operations, "operation") + " of " + counted(found.clients, "client");
   if (model == HistoryModel::kv || found.keys > 1) text += " on " + counted(found.keys, "key");
   if (found.unknown_outcomes > 0) {
-    text += fmt::format(", {} of unknown outcome", found.unknown_outcomes);
+    text += fmt::format(", {} with an unknown outcome", found.unknown_outcomes);
   }
   return text;
 }
@@ -44,23 +44,24 @@ std::string subject(const Linearizability& found, HistoryModel model) {
 void tell_effort(const Linearizability& found, std::chrono::steady_clock::duration time,
                  const Screen& screen) {
   const auto spent = std::chrono::duration_cast<std::chrono::microseconds>(time).count();
-  fmt::print("{}\n", dim(screen, fmt::format("{} tried, {} remembered, {}.{} ms",
+  fmt::print("{}\n", dim(screen, fmt::format("search: {}, {} cached, {}.{} ms",
                                              counted(found.steps, "step"),
-                                             counted(found.configurations, "configuration"),
-                                             spent / 1000, spent % 1000 / 100)));
+                                             counted(found.configurations, "state"), spent / 1000,
+                                             spent % 1000 / 100)));
 }
 
 void tell_window(const ImpossibleWindow& window, const Screen& screen) {
-  fmt::print("\nThe fewest operations that cannot be explained{}:\n\n{}\n",
-             window.key.empty() ? "" : ", of key " + readable(window.key),
+  fmt::print("\nA minimal set of operations with no valid order{}:\n\n{}\n",
+             window.key.empty() ? "" : ", on key " + readable(window.key),
              window_text(window, screen.width));
   const std::string value = window.key.empty() ? "the value" : readable(window.key);
   if (window.explained.empty()) {
-    fmt::print("What would have to come first:\n");
+    fmt::print("No operation can come first:\n");
   } else {
-    fmt::print("{}", fitted(screen, fmt::format("After {} {} is {}. What would have to come next:",
-                                                window.explained.size() == 1 ? "that" : "those",
-                                                value, readable(window.value))));
+    const std::string state = fmt::format(
+        "After the ordered {}, {} is {}. No operation can come next:",
+        window.explained.size() == 1 ? "operation" : "operations", value, readable(window.value));
+    fmt::print("{}", fitted(screen, state));
   }
   for (const auto& contradiction : window.next) {
     const std::string reason =
@@ -86,19 +87,19 @@ void tell_violation(const ImpossibleWindow& window, const Screen& screen) {
 // Which keys are undecided, why, and what would help.
 void tell_undecided(const Linearizability& found, const CheckOptions& options,
                     const Screen& screen) {
-  fmt::print("The search was ended at its limit of {}.\n", counted(options.limit, "step"));
+  fmt::print("The search reached its limit of {}.\n", counted(options.limit, "step"));
   constexpr std::size_t most = 5;
   const std::size_t told = std::min(most, found.undecided.size());
   for (std::size_t i = 0; i < told; ++i) {
     const UndecidedKey& one = found.undecided[i];
     const std::string name = one.key.empty() ? "" : "key " + readable(one.key) + ": ";
-    fmt::print("  {}{}, up to {} at once, {} of unknown outcome\n", name,
+    fmt::print("  {}{}, up to {} concurrent, {} with an unknown outcome\n", name,
                counted(one.operations, "operation"), one.most_at_once, one.unknown_outcomes);
   }
   if (told < found.undecided.size()) fmt::print("  and {} more\n", found.undecided.size() - told);
-  fmt::print("{}", fitted(screen, fmt::format("What helps: --limit {}, which takes more time and "
-                                              "memory; fewer clients on a key; fewer operations "
-                                              "of unknown outcome; more reads among the writes.",
+  fmt::print("{}", fitted(screen, fmt::format("Try --limit {}, which needs more time and memory. "
+                                              "Or record a history with fewer clients per key, "
+                                              "fewer unknown outcomes or more reads.",
                                               10 * std::max<std::uint64_t>(options.limit, 1))));
 }
 
@@ -112,8 +113,8 @@ void warn_of_overlap(const HistoryFile& history, std::string_view bytes, const s
   const auto overlap = first_client_overlap(operations);
   if (!overlap) return;
   warn(fmt::format(
-      "{}: client {} calls on line {} before its operation on line {} has returned; "
-      "one client does one thing at a time, so the recorder may be wrong",
+      "{}: client {} starts an operation on line {} before the one on line {} has returned; "
+      "a client runs one operation at a time, so check the recorder",
       file, operations[overlap->second].client, line_of_operation(bytes, overlap->second),
       line_of_operation(bytes, overlap->first)));
 }
@@ -183,7 +184,7 @@ int check_command(const CheckOptions& options) {
         dim(screen, fmt::format("Jepsen history, --model {}; times count events from 0", name)));
   }
   if (found.window && initial_client) {
-    fmt::print("Client {} stands for --initial.\n", *initial_client);
+    fmt::print("Client {} writes the --initial value.\n", *initial_client);
   }
   const bool is_one_value = model == HistoryModel::kv || model == HistoryModel::register_;
   if (found.window) (is_one_value ? tell_window : tell_violation)(*found.window, screen);
@@ -197,10 +198,15 @@ int check_command(const CheckOptions& options) {
 
 // ---- its words and options
 
-constexpr const char* check_examples = R"(A history is either JSON, with one operation per line:
+constexpr const char* check_examples =
+    R"(A history records the operations that clients called and the results they got.
+It is linearizable if a single server, running one operation at a time, could
+have produced it.
+
+A history is either JSON, with one operation per line:
   {"client":1,"op":"put","key":"x","value":"1","call":12,"return":34}
   {"client":2,"op":"get","key":"x","output":"1","call":20,"return":31}
-  {"client":1,"op":"cas","key":"x","expect":"1","value":"2","call":40,"return":null}
+  {"client":1,"op":"put","key":"x","value":"2","call":40,"return":null}
   (a return of null means that the outcome is unknown)
 or Jepsen's EDN:
   {:process 0, :type :invoke, :f :write, :value 3}
@@ -208,17 +214,18 @@ or Jepsen's EDN:
 
 Models:
   kv         independent keys: get, put, append, cas, del, and add with its sum
-  register   one key: get, put and cas
+  register   one key: get, put and cas (with "expect" and "value")
   counter    get, and add without a sum
   txn        transactions, such as "op":"txn","value":[["r","x",1],["w","y",2]]
 
 Examples:
-  raft run bad-network.raft -q --trace run.jsonl
+  raft run diagrams/06-cluster/clients-lose-a-write.raft -q --trace run.jsonl
   raft trace run.jsonl --to history -o history.jsonl
-                                       record a run, and extract its history
+      Record a run and extract its history.
   raft check history.jsonl --svg why.svg
-                                       check it, and draw any violation
-  raft check store/latest/history.edn  check the history of a Jepsen test
+      Check the history and draw the violation.
+  raft check store/latest/history.edn
+      Check the history of a Jepsen test.
 
 A history can have 1,000,000 operations and 1 GiB, with 16 MiB in one line.
 docs/linearizability.md describes the formats.
@@ -230,24 +237,22 @@ Exit codes: 0 linearizable; 1 not linearizable; 2 bad input; 3 undecided at
 
 void add_check(CLI::App& app, Chosen& chosen) {
   const auto options = std::make_shared<CheckOptions>();
-  CLI::App& command = *app.add_subcommand("check", "Judge what clients saw: is it linearizable?");
+  CLI::App& command = *app.add_subcommand("check", "Check a client history for linearizability");
   command.footer(check_examples);
-  command
-      .add_option("HISTORY", options->history, "A history (.jsonl or .edn); - is standard input")
+  command.add_option("HISTORY", options->history, "History (.jsonl or .edn); - is standard input")
       ->required();
   command
-      .add_option("--model", options->model,
-                  "The data type (default: kv for JSON, inferred for EDN)")
+      .add_option("--model", options->model, "Data type (default: kv for JSON, inferred for EDN)")
       ->check(one_of({model_names.begin(), model_names.end()}))
       ->type_name("MODEL");
   command
       .add_option_function<std::string>(
           "--initial", [options](const std::string& value) { options->initial = value; },
-          "Start every key with this value (default: no value)")
+          "Initial value of every key (default: no value)")
       ->type_name("VALUE");
-  command.add_option("--svg", options->svg, "Draw the violation, if there is one")
+  command.add_option("--svg", options->svg, "Draw the violation, if any, in this file")
       ->type_name("FILE");
-  command.add_option("--limit", options->limit, "Stop after this many steps (default: 2000000)")
+  command.add_option("--limit", options->limit, "Maximum search steps (default: 2000000)")
       ->check(whole_number())
       ->type_name("N");
   choose(command, chosen, options, check_command);

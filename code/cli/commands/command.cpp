@@ -15,7 +15,7 @@ CLI::Validator whole_number() {
             const char* end = text.data() + text.size();
             const auto read = std::from_chars(text.data(), end, number);
             if (read.ec == std::errc() && read.ptr == end) return "";
-            return fmt::format("'{}' is no whole number from 0 to {}", text, ~std::uint64_t{0});
+            return fmt::format("'{}' is not an integer from 0 to {}", text, ~std::uint64_t{0});
           },
           ""};
 }
@@ -23,20 +23,21 @@ CLI::Validator whole_number() {
 CLI::Validator one_of(std::vector<std::string> words) {
   return {[words = std::move(words)](const std::string& text) -> std::string {
             if (std::find(words.begin(), words.end(), text) != words.end()) return "";
-            return fmt::format("there is no '{}'; choose from {}", text, fmt::join(words, ", "));
+            return fmt::format("unknown value '{}'; choose from {}", text, fmt::join(words, ", "));
           },
           ""};
 }
 
 void add_node_choice(CLI::App& command, NodeChoice& choice) {
-  command.add_option("--node", choice.node, "Run this node ('raft nodes' lists them)")
-      ->type_name("NAME");
   command
-      .add_option("--without", choice.without, "Disable this rule (see 'raft nodes'); repeatable")
+      .add_option("--node", choice.node,
+                  "Version of Raft to run; see 'raft nodes'\n"
+                  "(default: the scenario's node, or else \"raft\")")
+      ->type_name("NAME");
+  command.add_option("--without", choice.without, "Disable this rule of the node; can be repeated")
       ->join(',')
       ->type_name("RULE");
-  command
-      .add_option("--bug", choice.bug, "Run the whole node with this bug ('raft bugs' lists them)")
+  command.add_option("--bug", choice.bug, "Run the library with a known bug; see 'raft bugs'")
       ->type_name("BUG");
 }
 

@@ -30,11 +30,12 @@ int exercise_command(const ExerciseOptions& options) {
 void add_exercise(CLI::App& app, Chosen& chosen) {
   const auto options = std::make_shared<ExerciseOptions>();
   CLI::App& command =
-      *app.add_subcommand("exercise", "Judge what was written for an exercise, in JSON");
+      *app.add_subcommand("exercise", "Grade an exercise and print the result as JSON");
   command.group("");
-  command.add_option("FILE", options->file, "What to judge (code/tutor/judge.h)")->required();
+  command.add_option("FILE", options->file, "Submission to grade, as the tutor writes it")
+      ->required();
   command.add_flag("--questions", options->questions,
-                   "It is an answer sheet: say what it asks, and what it offers");
+                   "List the questions and choices of an answer sheet");
   choose(command, chosen, options, exercise_command);
 }
 

@@ -50,14 +50,14 @@ std::string bounds_text(const Bounds& bounds) {
   };
   text += ", " + counted(bounds.entries, "entry", "entries");
   add(bounds.crashes, "crash", "crashes");
-  add(bounds.drops, "loss", "losses");
+  add(bounds.drops, "lost message", "lost messages");
   add(bounds.duplicates, "duplicate", "duplicates");
   add(bounds.heartbeats, "heartbeat", "heartbeats");
   add(bounds.snapshots, "snapshot", "snapshots");
   add(bounds.reads, "read", "reads");
-  add(bounds.changes, bounds.any_voters ? "change to any voters" : "change of the members",
-      bounds.any_voters ? "changes to any voters" : "changes of the members");
-  add(bounds.newcomers, "newcomer", "newcomers");
+  add(bounds.changes, bounds.any_voters ? "change to any voters" : "membership change",
+      bounds.any_voters ? "changes to any voters" : "membership changes");
+  add(bounds.newcomers, "new server", "new servers");
   return text;
 }
 
@@ -82,7 +82,7 @@ std::expected<Scenario, std::string> opening_of(const ExploreOptions& options) {
   for (const std::string& name : options.until) {
     const auto invariant = find_invariant(name);
     if (!invariant) {
-      return std::unexpected(fmt::format("there is no invariant '{}'; there are {}", name,
+      return std::unexpected(fmt::format("unknown invariant '{}'; choose from {}", name,
                                          fmt::join(invariant_names(), ", ")));
     }
     opening.setup.watched.add(*invariant);
@@ -93,13 +93,29 @@ std::expected<Scenario, std::string> opening_of(const ExploreOptions& options) {
   return opening;
 }
 
+// Warns about each bound that needs a feature which the node does not have, and clears it.
+void clear_unusable_bounds(const NodeType& node, Bounds& bounds) {
+  const auto clear = [&](std::uint8_t& bound, std::string_view option, std::string_view feature) {
+    if (std::exchange(bound, 0) == 0) return;
+    warn(fmt::format("ignoring {}, because node '{}' has no {}", option, node.name, feature));
+  };
+  if (node.terms && !node.replicates) clear(bounds.entries, "--entries", "log");
+  if (!node.makes_snapshots) clear(bounds.snapshots, "--snapshots", "snapshots");
+  if (!node.changes_members) {
+    clear(bounds.changes, "--changes", "membership changes");
+    clear(bounds.newcomers, "--newcomers", "membership changes");
+  }
+}
+
 std::expected<Beginning, std::string> beginning_of(const Scenario& opening, Bounds bounds,
                                                    std::optional<unsigned> newcomers) {
-  const unsigned most = bounds.changes > 0 && !opening.setup.node->make_whole ? 1 : 0;
-  bounds.newcomers = static_cast<std::uint8_t>(newcomers.value_or(most));
+  const NodeType& node = *opening.setup.node;
+  bounds.newcomers = static_cast<std::uint8_t>(newcomers.value_or(0));
+  clear_unusable_bounds(node, bounds);
+  if (!newcomers && bounds.changes > 0 && !node.make_whole) bounds.newcomers = 1;
   const ScenarioRun run = run_scenario(opening, {.record = false});
   if (run.stage().violation()) {
-    return std::unexpected(fmt::format("{} is broken already at the end of {}",
+    return std::unexpected(fmt::format("{} is already violated at the end of {}",
                                        run.stage().violation()->invariant, opening.file));
   }
   if (!run.passed()) return std::unexpected(run.failures().front().text());
@@ -109,11 +125,11 @@ std::expected<Beginning, std::string> beginning_of(const Scenario& opening, Boun
 // ---- at the end
 
 void tell_numbers(const SearchNumbers& numbers, double time) {
-  fmt::print("  states      {} different, {} reached\n", with_commas(numbers.worlds),
+  fmt::print("  states      {} distinct, {} generated\n", with_commas(numbers.worlds),
              with_commas(numbers.reached));
   fmt::print("  depth       {}\n", counted(numbers.depth, "move", "moves"));
-  fmt::print("  memory      {} bytes a state\n", numbers.bytes / numbers.worlds);
-  fmt::print("  time        {:.1f} s, {} states a second\n", time,
+  fmt::print("  memory      {} bytes per state\n", numbers.bytes / numbers.worlds);
+  fmt::print("  time        {:.1f} s, {} states per second\n", time,
              with_commas(static_cast<std::uint64_t>(static_cast<double>(numbers.worlds) /
                                                     std::max(time, 0.001))));
 }
@@ -123,7 +139,9 @@ int tell_violation(const ExploreOptions& options, const Session& found, const Se
   const Stage& stage = found.stage();
   const bool stale_read = result.violation->invariant == linearizable_reads;
   const std::optional<Violation>& violation = stale_read ? result.violation : stage.violation();
-  if (!violation) return refuse("the stage does not agree that an invariant is broken");
+  if (!violation) {
+    return refuse("internal error: the simulator cannot reproduce the model checker's violation");
+  }
   const std::string text = text_of(found);
   const NodeType& node = *stage.setup().node;
   if (!options.output.empty()) {
@@ -145,11 +163,12 @@ int tell_violation(const ExploreOptions& options, const Session& found, const Se
     if (!node.bug.empty()) context.replay += node_as_options(node);
   }
   fmt::print("{}\n", violation_report(*violation, context));
-  fmt::print("{}\n", red(options.screen, fmt::format("Broken after {}; no way is shorter.",
-                                                     counted(result.way.size(), "move", "moves"))));
+  const std::string verdict = fmt::format("Violated after {}. No counterexample is shorter.",
+                                          counted(result.way.size(), "move", "moves"));
+  fmt::print("{}\n", red(options.screen, verdict));
   tell_numbers(result.numbers, time);
   if (options.output.empty()) {
-    fmt::print("\n-o found.raft writes it as a scenario, --trace found.svg draws it.\n");
+    fmt::print("\nAdd -o found.raft to save it as a scenario, or --trace found.svg to draw it.\n");
   }
   return exit_failed;
 }
@@ -158,13 +177,13 @@ int tell_end(const ExploreOptions& options, const SearchResult& result, double t
   const bool exhausted = result.end == SearchEnd::exhausted;
   const std::string why =
       result.end == SearchEnd::no_room
-          ? fmt::format("the memory bound of {} MB was reached", options.megabytes)
+          ? fmt::format("reached the --memory limit of {} MB", options.megabytes)
           : "interrupted";
   const std::string verdict =
-      exhausted ? "Exhausted: no invariant is broken in any state within these bounds."
+      exhausted ? "Search complete: no state within these bounds violates an invariant."
                 : fmt::format(
-                      "Not exhausted: {} at depth {}. No invariant is broken so far; {} "
-                      "states were not visited, and those behind them are unknown.",
+                      "Search incomplete: {} at depth {}. No violation so far, but {} queued "
+                      "states and their successors were not checked.",
                       why, result.numbers.depth, with_commas(result.numbers.waiting));
   const std::string text = fitted(options.screen, verdict);
   fmt::print("{}", exhausted ? green(options.screen, text) : bold(options.screen, text));
@@ -204,46 +223,42 @@ int explore_command(const ExploreOptions& options) {
 // ---- its words and options
 
 constexpr const char* explore_help =
-    R"(Every state that the cluster can come to is visited, nearest first. Any timer
-may run out at any moment; any message may arrive at any moment, in any order,
-or never. So the way to a broken invariant that is found is the shortest.
-States that differ only in the servers' names are one.
+    R"(The model checker visits every state that a small cluster can reach. It has no
+clock: any timer can fire at any point, and messages can arrive in any order or
+not at all. The search is breadth-first, so a counterexample is always as short
+as possible. States that differ only in server names count as one.
 
-Bounds make the states finitely many. Each that grows multiplies them: begin
-with the smallest.
+The bounds keep the number of states finite. Each increase multiplies that
+number, so start small. --drops never finds anything new, because a message that
+is delayed forever has the same effect as a lost one.
 
-Servers of `storage` and `compaction` are whole, with a disk of bytes. It ends
-one operation after another, whatever else goes on, and with --crashes the power
-may fail between any two of them. With --snapshots servers of `compaction` make
-some, and cut their logs.
+The nodes "storage" and "compaction" include a write-ahead log on a simulated
+disk. Disk operations complete in order, and --crashes can cut the power between
+any two of them. With --snapshots, "compaction" also compacts its log.
 
-With --reads, clients of `clients` and `availability` read at any server, and a
-stale response is a violation. `availability` needs --without Stickiness and
+With --reads, clients read at any server, and a stale result is a violation. Use
+the node "clients" or "availability". The latter needs --without Stickiness and
 --without PreVote, because those rules depend on time.
 
-A message that is late for ever has the same effect as one that is lost: more
---drops find nothing more.
-
 Examples:
-  raft explore --node safety --terms 2
-                                       is every one of these states safe?
-  raft explore --node safety --without ElectionRestriction
-                                       the shortest way to lose what is committed
-  raft explore --node safety --without Durability --crashes 1
-                                       the shortest way to a broken promise
-  raft explore --node safety --without Durability --crashes 1 \
-               --until "Election Safety" --trace two-leaders.svg
-                                       go on until there are two leaders, and draw it
+  raft explore --node plain-safety
+      Check every state of three servers in two terms.
+  raft explore --node plain-safety --without election-restriction
+      Find the shortest run that loses a committed entry.
+  raft explore --node plain-safety --without persist-vote --crashes 1
+      Find a server that votes twice in one term.
+  raft explore --node plain-safety --without persist-vote --crashes 1 \
+          --until "Election Safety" --trace two-leaders.svg
+      Keep searching until there are two leaders, and draw that run.
   raft explore --node compaction --servers 2 --terms 1 --entries 1 \
-               --snapshots 1 --crashes 1
-                                       what is left, wherever the power fails?
+          --snapshots 1 --crashes 1
+      Check recovery from a power failure at every point.
   raft explore --from tests/explorer/change-begun.raft --terms 3 \
-               --changes 1 --newcomers 0
-                                       begin at the end of a scenario
+          --changes 1 --newcomers 0
+      Start from the final state of a scenario.
 
-Returns 0 if all states were visited and none is wrong, 1 if an invariant
-broke, 2 after bad input, and 3 if the memory was not enough or you pressed
-Ctrl-C: then nobody knows.)";
+Exit codes: 0 no state violates an invariant; 1 a violation was found; 2 bad
+input; 3 no verdict, because of the --memory limit or Ctrl-C.)";
 
 void add_bound(CLI::App& command, const char* name, std::uint8_t& bound, const char* text) {
   command
@@ -255,45 +270,46 @@ void add_bound(CLI::App& command, const char* name, std::uint8_t& bound, const c
 
 void add_bounds(CLI::App& command, ExploreOptions& options) {
   Bounds& bounds = options.bounds;
-  add_bound(command, "--terms", bounds.terms, "The last term for which a server stands (2)");
-  add_bound(command, "--entries", bounds.entries, "How many commands are proposed (0)");
-  add_bound(command, "--crashes", bounds.crashes, "How often a server stops and returns (0)");
-  add_bound(command, "--drops", bounds.drops, "How many messages are lost (0)");
-  add_bound(command, "--duplicates", bounds.duplicates, "How many messages arrive twice (0)");
-  add_bound(command, "--heartbeats", bounds.heartbeats, "Besides a new leader's first (0)");
-  add_bound(command, "--snapshots", bounds.snapshots, "How many whole servers make (0)");
-  add_bound(command, "--reads", bounds.reads, "Number of ReadIndex reads (0)");
-  add_bound(command, "--changes", bounds.changes, "How often the members change (0)");
-  command.add_option("--newcomers", options.newcomers, "How many servers can be added (1, if any)")
+  add_bound(command, "--terms", bounds.terms, "Highest term of an election (default: 2)");
+  add_bound(command, "--entries", bounds.entries, "Maximum client commands (default: 0)");
+  add_bound(command, "--crashes", bounds.crashes, "Maximum crashes and restarts (default: 0)");
+  add_bound(command, "--drops", bounds.drops, "Maximum lost messages (default: 0)");
+  add_bound(command, "--duplicates", bounds.duplicates, "Maximum duplicated messages (default: 0)");
+  add_bound(command, "--heartbeats", bounds.heartbeats,
+            "Maximum heartbeats, not counting a new leader's first\n(default: 0)");
+  add_bound(command, "--snapshots", bounds.snapshots, "Maximum snapshots (default: 0)");
+  add_bound(command, "--reads", bounds.reads, "Maximum ReadIndex reads (default: 0)");
+  add_bound(command, "--changes", bounds.changes, "Maximum membership changes (default: 0)");
+  command
+      .add_option("--newcomers", options.newcomers,
+                  "Number of new servers that changes can add (default: 1\n"
+                  "with --changes, unless the node has a write-ahead log)")
       ->check(whole_number() & CLI::Range(0, 7).description(""))
       ->type_name("N");
-  command.add_flag("--any-voters", bounds.any_voters,
-                   "A change may be to any voters, not only by one");
+  command.add_flag("--any-voters", bounds.any_voters, "Let a change add or remove several voters");
 }
 
 }  // namespace
 
 void add_explore(CLI::App& app, Chosen& chosen) {
   const auto options = std::make_shared<ExploreOptions>();
-  CLI::App& command =
-      *app.add_subcommand("explore", "Visit every state within bounds: can an invariant break?");
+  CLI::App& command = *app.add_subcommand("explore", "Model-check every state of a small cluster");
   command.footer(explore_help);
   add_node_choice(command, options->node);
-  command.add_option("--servers", options->servers, "How many servers begin (3)")
+  command.add_option("--servers", options->servers, "Initial number of servers (default: 3)")
       ->check(whole_number() & CLI::Range(1, 8).description(""))
       ->type_name("N");
   add_bounds(command, *options);
-  command.add_option("--from", options->from, "Begin at the end of this scenario")
+  command.add_option("--from", options->from, "Start from the final state of this scenario")
       ->type_name("FILE");
-  command
-      .add_option("--until", options->until, "Only this invariant ends it (any, if none is given)")
+  command.add_option("--until", options->until, "Check only these invariants (default: all)")
       ->type_name("NAME");
-  command.add_option("--memory", options->megabytes, "The most memory, in MB (1024)")
+  command.add_option("--memory", options->megabytes, "Memory limit in MB (default: 1024)")
       ->check(whole_number() & CLI::Range(1, 1'000'000).description(""))
       ->type_name("MB");
-  command.add_option("-o,--output", options->output, "Write what was found as a scenario")
+  command.add_option("-o,--output", options->output, "Save the counterexample as a scenario")
       ->type_name("FILE");
-  command.add_option("--trace", options->trace_file, "Record it: .html, .svg, .jsonl or .txt")
+  command.add_option("--trace", options->trace_file, "Save its trace: .html, .svg, .jsonl or .txt")
       ->type_name("OUT");
   choose(command, chosen, options, explore_command);
 }

@@ -27,34 +27,41 @@ int judge_command(const JudgeOptions& options) {
   const auto verdict = judge(*run);
   if (!verdict) return refuse(verdict.error());
   if (run->events.empty()) warn("the traces have no events, so nothing was checked");
-  const std::string subject = fmt::format("{} of {}", counted(run->events.size(), "event"),
+  const std::string subject = fmt::format("{} from {}", counted(run->events.size(), "event"),
                                           counted(run->header.servers.size(), "member"));
   if (!*verdict) {
     fmt::print("{}: {}\n", green(options.screen, "all invariants hold"), subject);
     return exit_good;
   }
-  fmt::print("{}: event {} of {}\n\n{}", red(options.screen, "BROKEN"), (*verdict)->event, subject,
-             violation_report((*verdict)->violation, {.run = run->header.title}));
+  fmt::print("{}: event {} of {}\n\n{}", red(options.screen, "VIOLATED"), (*verdict)->event,
+             subject, violation_report((*verdict)->violation, {.run = run->header.title}));
   return exit_failed;
 }
 
-constexpr const char* judge_examples = R"(Examples:
-  ./learn serve --trace                three members, recorded while they run
-  raft judge build/cluster/trace/*     have they kept to Raft's invariants?
-  raft trace build/cluster/trace/* --merge --to html -o run.html
-                                       look at what they did
+constexpr const char* judge_examples =
+    R"(Each member of a real cluster records its own trace when you start it with
+raftd --trace. This command merges those traces into one run, checks Raft's
+invariants after every event, and reports the first violation. Record the
+members from their first start, so that the traces cover their whole logs.
 
-Returns 0 if all invariants hold, 1 if one is violated, and 2 after bad input.)";
+Examples:
+  ./learn serve --trace
+      Start three members and record their traces.
+  raft judge build/cluster/trace/*
+      Check the traces.
+  raft trace build/cluster/trace/* --merge --to html -o run.html
+      Replay them in a browser.
+
+Exit codes: 0 all invariants hold; 1 an invariant is violated; 2 bad input.)";
 
 }  // namespace
 
 void add_judge(CLI::App& app, Chosen& chosen) {
   const auto options = std::make_shared<JudgeOptions>();
-  CLI::App& command = *app.add_subcommand(
-      "judge", "Check what real members have recorded: do the invariants hold?");
+  CLI::App& command =
+      *app.add_subcommand("judge", "Check the invariants in a real cluster's traces");
   command.footer(judge_examples);
-  command.add_option("FILE", options->files, "What the members have recorded (raftd --trace)")
-      ->required();
+  command.add_option("FILE", options->files, "Traces written by raftd --trace")->required();
   choose(command, chosen, options, judge_command);
 }
 

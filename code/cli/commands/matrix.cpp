@@ -2,10 +2,12 @@
 // column for each scenario, and in each cell what went wrong.
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <set>
 #include <span>
 #include <string_view>
@@ -19,6 +21,7 @@
 #include "scenario/scenario_run.h"
 #include "simulation/catalogue.h"
 #include "simulation/liveness_demand.h"
+#include "text/counted.h"
 #include "text/readable.h"
 
 namespace raft {
@@ -29,7 +32,7 @@ struct MatrixOptions {
   Screen screen = {};
 };
 
-constexpr std::string_view complete = "(complete)";
+constexpr std::string_view complete = "(none)";
 constexpr std::string_view not_in_it = " ";  // the scenario's node has no such rule
 constexpr std::string_view all_well = ".";
 constexpr std::string_view unmet = "x";
@@ -45,10 +48,21 @@ std::string initials(std::string_view name) {
   return text;
 }
 
+// The initials, with the second letter added if another invariant has the same ones: "StS", "SnS".
+std::string abbreviation(std::string_view name) {
+  std::string text = initials(name);
+  const bool ambiguous = std::ranges::any_of(invariant_names(), [&](std::string_view other) {
+    return other != name && initials(other) == text;
+  });
+  if (ambiguous) text.insert(1, name.substr(1, 1));
+  return text;
+}
+
 // A scenario's column.
 struct Column {
   std::string file = {};
   std::string title = {};
+  std::string node = {};
   std::map<std::string, std::string> cells = {};  // by rule
 };
 
@@ -56,7 +70,7 @@ std::string cell_of(const Scenario& scenario, const NodeType& node) {
   const ScenarioRun run =
       run_scenario(scenario, {.node = &node, .record = false, .go_on = !node.without.empty()});
   if (run.passed()) return std::string(all_well);
-  return run.stage().violation() ? initials(run.stage().violation()->invariant)
+  return run.stage().violation() ? abbreviation(run.stage().violation()->invariant)
                                  : std::string(unmet);
 }
 
@@ -64,13 +78,14 @@ std::string cell_of(const Scenario& scenario, const NodeType& node) {
 // rules, the scenario's own node.
 std::string node_for(const Scenario& scenario) {
   const std::string& own = scenario.setup.node->name;
+  if (!plain_source(own).empty()) return own;
   if (rules_of(own).size() > rules_of("raft").size()) return own;
   return cell_of(scenario, **find_node_type("raft")) == all_well ? "raft" : own;
 }
 
 Column column_of(const std::string& file, const Scenario& scenario) {
-  Column column{.file = file, .title = scenario.setup.title};
   const std::string node = node_for(scenario);
+  Column column{.file = file, .title = scenario.setup.title, .node = node};
   column.cells[std::string(complete)] = cell_of(scenario, **find_node_type(node));
   for (const std::string& rule : rules_of(node)) {
     column.cells[rule] = cell_of(scenario, **find_node_type(node, rule));
@@ -98,27 +113,81 @@ std::vector<std::string> rows_of(const std::vector<Column>& columns) {
   return names;
 }
 
+// The rules for which no scenario fails.
+std::vector<std::string> unneeded_rules(const std::vector<Column>& columns) {
+  std::vector<std::string> rules = rows_of(columns);
+  std::erase_if(rules, [&](const std::string& rule) {
+    return rule == complete || std::ranges::any_of(columns, [&](const Column& column) {
+             return is_kill(cell_in(column, rule));
+           });
+  });
+  return rules;
+}
+
+// A scenario that disables a rule itself shows that the rule is needed if it ends in a violation
+// that does not occur with the rule enabled. Its column has a cell for that rule only.
+std::optional<Column> column_of_counterexample(const Scenario& scenario) {
+  const NodeType& node = *scenario.setup.node;
+  const ScenarioRun disabled = run_scenario(scenario, {.record = false});
+  const auto& violation = disabled.stage().violation();
+  if (!violation) return std::nullopt;
+  const ScenarioRun enabled =
+      run_scenario(scenario, {.node = *find_node_type(node.name), .record = false, .go_on = true});
+  if (enabled.stage().violation()) return std::nullopt;
+  return Column{.file = scenario.file,
+                .title = scenario.setup.title,
+                .node = node.name,
+                .cells = {{node.without.front(), abbreviation(violation->invariant)}}};
+}
+
+// One table for the plain Raft, and then one for each set of the library's rules.
+std::vector<std::vector<Column>> tables_of(const std::vector<Column>& columns) {
+  const auto family = [](const std::string& node) {
+    return plain_source(node).empty() ? rules_of(node).front() : "plain";
+  };
+  std::vector<std::vector<Column>> tables;
+  std::set<std::string> done;
+  for (const std::string& node : plain_nodes_first()) {
+    if (rules_of(node).empty() || !done.insert(family(node)).second) continue;
+    std::vector<Column> table = columns;
+    std::erase_if(table, [&](const Column& column) { return family(column.node) != family(node); });
+    if (!table.empty()) tables.push_back(std::move(table));
+  }
+  return tables;
+}
+
+constexpr std::string_view rule_heading = "disabled rule";
+
 // The columns from `first` to `last`, which fit the screen.
 void print_block(const std::vector<Column>& columns, std::size_t first, std::size_t last,
                  std::size_t name_width, const Screen& screen) {
-  std::string head = fmt::format("{:<{}}", "without", name_width);
+  std::string head = fmt::format("{:<{}}", rule_heading, name_width);
   for (std::size_t i = first; i < last; ++i) head += fmt::format("{:>4}", i + 1);
   fmt::print("{}\n", dim(screen, head));
   for (const std::string& row : rows_of(columns)) {
     std::string line = fmt::format("{:<{}}", row, name_width);
+    bool has_cell = false;
     for (std::size_t i = first; i < last; ++i) {
+      has_cell = has_cell || columns[i].cells.contains(row);
       const std::string cell = cell_in(columns[i], row);
       const std::string space(4 - std::min<std::size_t>(cell.size(), 4), ' ');
       line += space + (is_kill(cell) ? bold(screen, red(screen, cell)) : dim(screen, cell));
     }
     line.erase(line.find_last_not_of(' ') + 1);
-    fmt::print("{}\n", line);
+    if (has_cell) fmt::print("{}\n", line);
   }
   fmt::print("\n");
 }
 
 void print_table(const std::vector<Column>& columns, const Screen& screen) {
-  std::size_t name_width = 0;
+  std::vector<std::string> nodes = node_names();
+  std::erase_if(nodes, [&](const std::string& node) {
+    return std::ranges::count(columns, node, &Column::node) == 0;
+  });
+  const std::string title =
+      fmt::format("{} {}", nodes.size() == 1 ? "Node" : "Nodes", fmt::join(nodes, ", "));
+  fmt::print("{}\n", bold(screen, fitted(screen, title)));
+  std::size_t name_width = rule_heading.size();
   for (const std::string& row : rows_of(columns)) name_width = std::max(name_width, row.size());
   const std::size_t room = std::max<std::size_t>((screen.width - name_width) / 4, 1);
   for (std::size_t first = 0; first < columns.size(); first += room) {
@@ -130,13 +199,9 @@ std::string stem_of(const Column& column) {
   return std::filesystem::path(column.file).stem().string();
 }
 
-void print_legend(const std::vector<Column>& columns, const Screen& screen) {
-  std::set<std::string> seen;
+void print_scenarios(const std::vector<Column>& columns, const Screen& screen) {
   std::size_t name_width = 0;
-  for (const Column& column : columns) {
-    for (const auto& [row, cell] : column.cells) seen.insert(cell);
-    name_width = std::max(name_width, stem_of(column).size());
-  }
+  for (const Column& column : columns) name_width = std::max(name_width, stem_of(column).size());
   for (std::size_t i = 0; i < columns.size(); ++i) {
     const std::string& title = columns[i].title;
     const std::string line = title.empty()
@@ -145,44 +210,42 @@ void print_legend(const std::vector<Column>& columns, const Screen& screen) {
     fmt::print("{}\n", shortened(fmt::format("{:>4}  {}", i + 1, line), screen.width));
   }
   fmt::print("\n");
-  const auto explain = [&](std::span<const char* const> names, const char* what) {
-    for (const char* name : names) {
-      if (seen.contains(initials(name))) fmt::print("{:>4}  {} {}\n", initials(name), name, what);
-    }
-  };
-  explain(invariant_names(), "is broken");
-  explain(liveness_demand_names(), "is not met");
-  if (seen.contains(std::string(unmet))) {
-    fmt::print("{:>4}  something else is not as expected, or cannot be done\n", unmet);
+}
+
+void print_legend(const std::vector<Column>& columns) {
+  std::set<std::string> seen;
+  for (const Column& column : columns) {
+    for (const auto& [row, cell] : column.cells) seen.insert(cell);
   }
-  fmt::print("{:>4}  passes\n", all_well);
+  for (const auto names : {invariant_names(), liveness_demand_names()}) {
+    for (const char* name : names) {
+      const std::string cell = abbreviation(name);
+      if (seen.contains(cell)) fmt::print("{:>4}  {} is violated\n", cell, name);
+    }
+  }
+  if (seen.contains(std::string(unmet))) {
+    fmt::print("{:>4}  an expectation is not met, or a statement is impossible\n", unmet);
+  }
+  fmt::print("{:>4}  the scenario passes\n", all_well);
 }
 
 bool print_verdict(const std::vector<Column>& columns, const Screen& screen) {
-  std::vector<std::string> failing;
-  std::string useless;
-  for (const Column& column : columns) {
-    if (is_kill(cell_in(column, std::string(complete)))) failing.push_back(column.file);
-  }
-  for (const std::string& row : rows_of(columns)) {
-    if (row == complete) continue;
-    const bool killed = std::any_of(columns.begin(), columns.end(), [&](const Column& column) {
-      return is_kill(cell_in(column, row));
-    });
-    if (!killed) useless += (useless.empty() ? "" : ", ") + row;
-  }
+  bool good = true;
   fmt::print("\n");
-  for (const std::string& file : failing) {
-    const std::string command = as_typed("raft run " + shell_word(file));
-    fmt::print("{}\n", red(screen, "The complete node fails: " + command));
+  for (const Column& column : columns) {
+    if (!is_kill(cell_in(column, std::string(complete)))) continue;
+    const std::string command = as_typed("raft run " + shell_word(column.file));
+    fmt::print("{}\n", red(screen, "Fails with all rules enabled: " + command));
+    good = false;
   }
-  if (!useless.empty()) {
-    fmt::print("{}\n", red(screen, "No scenario fails without " + useless + "."));
+  if (const auto rules = unneeded_rules(columns); !rules.empty()) {
+    const std::string text = fmt::format("No scenario fails without {}.", fmt::join(rules, ", "));
+    fmt::print("{}", red(screen, fitted(screen, text)));
+    good = false;
   }
-  const bool good = failing.empty() && useless.empty();
   if (good) {
-    fmt::print("{}\n",
-               green(screen, "The complete node passes everywhere, and no rule can be left out."));
+    const char* text = "Every scenario passes with all rules enabled, and every rule is needed.";
+    fmt::print("{}", green(screen, fitted(screen, text)));
   }
   return good;
 }
@@ -192,9 +255,10 @@ int matrix_command(const MatrixOptions& options) {
   const auto files =
       find_scenarios(chosen ? options.scenarios : std::vector<std::string>{"diagrams"});
   if (!files) {
-    return refuse(files.error() + (chosen ? "" : "; say where scenarios are: raft matrix FOLDER"));
+    return refuse(files.error() + (chosen ? "" : "; name a directory: raft matrix DIRECTORY"));
   }
   std::vector<Column> columns;
+  std::vector<Scenario> counterexamples;  // each disables one rule itself
   std::size_t left_out = 0;
   int unread = exit_good;
   for (const std::string& file : *files) {
@@ -205,19 +269,34 @@ int matrix_command(const MatrixOptions& options) {
     }
     const NodeType& own = *scenario->setup.node;
     if (rules_of(own.name).empty() || !own.without.empty()) {
+      if (own.without.size() == 1) counterexamples.push_back(*scenario);
       ++left_out;
       continue;
     }
     columns.push_back(column_of(file, *scenario));
   }
   if (columns.empty() && unread != exit_good) return unread;
-  if (columns.empty()) return refuse("none of these scenarios is of a complete node with rules");
-  print_table(columns, options.screen);
-  print_legend(columns, options.screen);
+  if (columns.empty()) {
+    return refuse("none of these scenarios uses a node that has rules and enables all of them");
+  }
+  for (const Scenario& scenario : counterexamples) {
+    const std::string& rule = scenario.setup.node->without.front();
+    if (std::ranges::count(unneeded_rules(columns), rule) == 0) continue;
+    if (auto column = column_of_counterexample(scenario)) {
+      columns.push_back(*std::move(column));
+      --left_out;
+    }
+  }
+  for (const std::vector<Column>& table : tables_of(columns)) {
+    print_table(table, options.screen);
+    print_scenarios(table, options.screen);
+  }
+  print_legend(columns);
   if (left_out > 0) {
-    fmt::print(
-        "\nNot shown: {} scenarios of nodes without rules, or with a rule left out already.\n",
-        left_out);
+    const std::string text =
+        fmt::format("Not shown: {} whose node has no rules or already has one disabled.",
+                    counted(left_out, "scenario"));
+    fmt::print("\n{}", fitted(options.screen, text));
   }
   const bool good = print_verdict(columns, options.screen);
   return unread != exit_good ? unread : good ? exit_good : exit_failed;
@@ -225,22 +304,33 @@ int matrix_command(const MatrixOptions& options) {
 
 // ---- its words and options
 
-constexpr const char* matrix_examples = R"(Examples:
-  raft matrix                          the scenarios in diagrams/
-  raft matrix diagrams/04-safety diagrams/06-cluster/whole-cluster.raft
+constexpr const char* matrix_examples =
+    R"(Each scenario runs once with all rules enabled and once with each rule disabled.
+The result is a table with a row per rule and a column per scenario. A cell
+names the violated invariant, and is blank if the rule does not apply. Nodes
+with different rules get separate tables, starting with the plain Raft.
 
-Returns 0 if the complete node passes everywhere and every rule has a scenario that fails without
-it; 1 otherwise.)";
+A scenario that already disables a rule is used only if no other scenario needs
+that rule. It counts if it ends in a violation that the rule prevents.
+
+Examples:
+  raft matrix diagrams/02-election/voting-once.raft
+      Find out which rules one scenario needs.
+  raft matrix
+      Check that every rule is needed by some scenario in diagrams/.
+
+Exit codes: 0 every scenario passes with all rules enabled, and every rule has a
+scenario that fails without it; 1 otherwise; 2 bad input.)";
 
 }  // namespace
 
 void add_matrix(CLI::App& app, Chosen& chosen) {
   const auto options = std::make_shared<MatrixOptions>();
   CLI::App& command =
-      *app.add_subcommand("matrix", "Leave out each rule in each scenario: what breaks?");
+      *app.add_subcommand("matrix", "Disable each rule in turn and show what fails");
   command.footer(matrix_examples);
   command.add_option("SCENARIO", options->scenarios,
-                     "Files and folders of scenarios (diagrams/, if none is given)");
+                     "Scenario files or directories (default: diagrams/)");
   choose(command, chosen, options, matrix_command);
 }
 

@@ -3,6 +3,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <vector>
+
 #include "cli/commands/command.h"
 #include "cli/console/as_typed.h"
 #include "simulation/catalogue.h"
@@ -16,25 +21,52 @@ void print_list(const Screen& screen, std::string_view title,
   fmt::print("{}", hanging(fmt::format("  {:<8}", title), 10, list, screen.width));
 }
 
-int nodes_command(const Screen& screen) {
-  const std::string head =
-      "A node is the sum of its parts. A rule is a part that can be left out:\n" +
-      as_typed("raft run FILE --node NAME --without RULE shows what happens then.");
-  fmt::print("{}", fitted(screen, head));
-  for (const std::string& name : node_names()) {
-    fmt::print("\n{}\n", bold(screen, name));
+void print_node(const Screen& screen, const std::string& name) {
+  fmt::print("\n{}\n", bold(screen, name));
+  if (const std::string source = plain_source(name); !source.empty()) {
+    print_list(screen, "source", {source});
+  } else {
     print_list(screen, "parts", (*find_node_type(name))->parts);
-    print_list(screen, "rules", rules_of(name));
   }
+  print_list(screen, "rules", rules_of(name));
+}
+
+int nodes_command(const Screen& screen) {
+  const auto print = [&](std::string_view text) { fmt::print("{}", fitted(screen, text)); };
+  const std::vector<std::string> names = plain_nodes_first();
+  const auto library =
+      std::ranges::find_if(names, [](const auto& name) { return plain_source(name).empty(); });
+  print(
+      as_typed("A node is a version of Raft that simulated servers can run. To see why a node "
+               "needs one of its rules, disable that rule:\n"
+               "  raft run FILE --node NAME --without RULE"));
+  print("\nTHE PLAIN RAFT (chapters 2 to 5)\nEach rule is one line, marked \"// rule: NAME\".");
+  std::for_each(names.begin(), library, [&](const auto& name) { print_node(screen, name); });
+  print(
+      "\nTHE LIBRARY\nThese nodes are assembled from parts, and each rule is a part. The two naive "
+      "nodes are chapter 1's attempts at replication without consensus.");
+  std::for_each(library, names.end(), [&](const auto& name) { print_node(screen, name); });
   return exit_good;
 }
 
 // ---- its words and options
 
+constexpr const char* nodes_examples =
+    R"(A node is a version of Raft that simulated servers can run. Choose one with the
+--node option of run, shell, campaign or explore, and disable one of its rules
+with --without. A scenario does the same with "node NAME without RULE".
+
+Examples:
+  raft nodes
+      List every node with its source file or parts, and its rules.
+  raft shell --node plain-election --without one-vote-per-term
+      Control a cluster whose servers can vote twice in a term.)";
+
 }  // namespace
 
 void add_nodes(CLI::App& app, Chosen& chosen) {
-  CLI::App& command = *app.add_subcommand("nodes", "List the nodes, with their parts and rules");
+  CLI::App& command = *app.add_subcommand("nodes", "List the nodes and the rules you can disable");
+  command.footer(nodes_examples);
   command.callback([&chosen] { chosen = nodes_command; });
 }
 

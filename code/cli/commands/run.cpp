@@ -61,8 +61,8 @@ void show_what_fits(const Trace& trace, const Screen& screen) {
   if (lines <= longest_table) return fmt::print("{}\n", table);
   fmt::print("{}\n\n", run_table(trace, screen, Detail::milestones));
   fmt::print("{}\n\n",
-             dim(screen, fmt::format("These are the milestones. --highlights shows more, --table "
-                                     "all {} lines, -q none.",
+             dim(screen, fmt::format("Showing milestones only. Use --highlights for more, or "
+                                     "--table for all {} lines.",
                                      lines)));
 }
 
@@ -85,7 +85,7 @@ void show(const Trace& trace, RunStyle style, const Screen& screen) {
 
 std::string good_news(const ScenarioRun& run) {
   std::string text = counted(run.expectations_met(), "expectation") + " met";
-  if (run.stage().violation()) text += ", " + run.stage().violation()->invariant + " is broken";
+  if (run.stage().violation()) text += ", " + run.stage().violation()->invariant + " is violated";
   return text + fmt::format(", {} ms of virtual time", milliseconds(run.stage().now()));
 }
 
@@ -95,7 +95,7 @@ std::string bad_news(const ScenarioRun& run) {
   if (unmet > 0) {
     news.push_back(counted(unmet, run.undecided() ? "undecided expectation" : "failure"));
   }
-  if (broke(run)) news.push_back(run.stage().violation()->invariant + " is broken");
+  if (broke(run)) news.push_back(run.stage().violation()->invariant + " is violated");
   if (const std::size_t count = run.passed_over().size(); count > 0) {
     news.push_back(counted(count, "statement") + " could not be performed");
   }
@@ -145,8 +145,8 @@ std::string news_of(const SeedRuns& runs) {
   if (!runs.first_bad) return fmt::format("{} passed", counted(runs.all(), "seed"));
   std::string text = fmt::format("{} of {} seeds passed", runs.passed, runs.all());
   if (runs.undecided > 0) text += fmt::format(", {} undecided", runs.undecided);
-  return text + fmt::format("; the first that {} is {}",
-                            runs.first_bad->undecided() ? "is undecided" : "fails",
+  return text + fmt::format("; the first {} seed is {}",
+                            runs.first_bad->undecided() ? "undecided" : "failing",
                             runs.first_bad->stage().setup().seed);
 }
 
@@ -200,8 +200,8 @@ int run_with_seeds(const Scenario& scenario, const NodeType* node, const Asked& 
       run_seeds(scenario, node, options.seed.value_or(1), options.seeds, options.screen);
   if (runs.first_bad || !runs.interrupted) tell_verdict(runs, asked, options.screen);
   if (runs.interrupted) {
-    fmt::print("Interrupted: {} of {} seeds of {}{}.\n", runs.all(), options.seeds, asked.file,
-               runs.first_bad ? "" : ", and none has failed");
+    fmt::print("Interrupted after {} of {} seeds of {}.{}\n", runs.all(), options.seeds, asked.file,
+               runs.first_bad ? "" : " None failed.");
     return exit_interrupted;
   }
   return runs.first_bad ? exit_code_of(*runs.first_bad) : exit_good;
@@ -254,12 +254,11 @@ int run_command(const RunOptions& options) {
   const bool several = files->size() > 1;
   const bool shown = options.style != RunStyle::automatic && options.style != RunStyle::quiet;
   if (options.seeds > 0 && (shown || !options.trace_file.empty())) {
-    return refuse(
-        "with --seeds only verdicts are told: without it, --seed N shows or records one run");
+    return refuse("--seeds prints only verdicts; use --seed N instead to show or record one run");
   }
   if (options.seeds > 0) return run_all_with_seeds(*files, options);
   if (!options.trace_file.empty()) {
-    if (several) return refuse("--trace names one file: name one scenario, too");
+    if (several) return refuse("--trace writes one file; pass only one scenario");
     if (const auto checked = check_trace_file(options.trace_file); !checked) {
       return refuse(checked.error());
     }
@@ -275,74 +274,83 @@ int run_command(const RunOptions& options) {
 
 // ---- its words and options
 
-constexpr const char* run_examples = R"(Examples:
-  raft run diagrams/02-election/first-leader.raft
-                                       the run as a table, one column a server
-  raft run diagrams                    every scenario in a folder: is it ok?
-  raft run diagrams/04-safety/figure-8.raft --without CommitCurrentTermOnly
-                                       leave out a rule: see which invariant breaks, and why
-  raft run diagrams/02-election/random-timeouts.raft --seed 9 --trace run.svg
-                                       another run, drawn as a space-time diagram
-  raft run first-leader.raft --trace run.html
-                                       a page that plays it: open it in any browser
-  raft run cruel.raft --seeds 200      with the seeds 1 to 200: how many pass, which fails first
+constexpr const char* run_examples =
+    R"(A scenario is a text file that scripts a run of the simulator and states the
+expected results. docs/scenario-language.md describes the language.
 
-Another node, with --node, --without or --bug, may take another course than the scenario tells. What
-then cannot be performed is passed over and told, and the verdict is not 'ok'.
+Examples:
+  raft run diagrams/02-election/basic-election.raft
+      Show a run as a table, with one column per server.
+  raft run diagrams/04-safety/restriction-on.raft --without election-restriction
+      Disable a rule to see which invariant is violated, and why.
+  raft run diagrams/02-election/basic-election.raft --trace run.html
+      Save a page that replays the run in a browser.
+  raft run diagrams/06-cluster/cluster-with-clients.raft --seeds 20
+      Run seeds 1 to 20 and report the first one that fails.
+  raft run diagrams
+      Run every scenario in a directory.
 
-Returns 0 if all went as the scenarios say, 1 if something did not, 2 if one could not be run, 3 if
-nothing is wrong but that 'expect linearizable' ended its search without an answer: it says what
-would help.
+With --node, --without or --bug, a run can differ from what its author planned.
+Impossible statements are then skipped and listed, and the scenario fails.
 
-The signs in a table, whose first column is the virtual time in milliseconds:
-  │ ┊ ┃ ╎    a server that follows, is a candidate, leads, is paused; nothing: it is stopped
-  →  ←  ✗    a message sent, received, lost; or ✗ an expectation that was not met
-  ✓          an expectation that was met
-  ◂          where there is no room for columns: the server that the words are about
-  3:x=1      an entry: its term and its command; [committed] or (not yet)
-  3:-        a no-op; 3:{S1 S2 S3} is a configuration, #5 the place with index 5
+Symbols in the table (the first column is the virtual time in milliseconds):
+  │ ┊ ┃ ╎    a follower, candidate, leader or paused server; blank if crashed
+  →  ←  ✗    a message that was sent, received or lost
+  ✓  ✗       an expectation that was met or not met
+  ◂          on a narrow screen, the server that the line describes
+  3:x=1      a log entry with term 3 and the command x=1; [ ] marks committed
+             entries and ( ) uncommitted ones
+  3:-        a no-op entry with term 3
+  3:{S1 S2}  a configuration entry with term 3
+  #5         log index 5
 
-The language of scenarios: raft shell, then 'help'.)";
+Exit codes: 0 every scenario passed; 1 a scenario failed; 2 a scenario could not
+be run; 3 nothing failed, but an 'expect linearizable' reached its search limit;
+130 interrupted.)";
 
 // Flags of which one can be given.
 void add_styles(CLI::App& command, RunStyle& style) {
   const auto add = [&](const char* name, RunStyle chosen, const char* text) {
     const auto choose = [&style, chosen] {
       if (style != RunStyle::automatic && style != chosen) {
-        throw CLI::ValidationError("choose one of the ways to show a run");
+        throw CLI::ValidationError(
+            "use only one of --table, --highlights, --milestones, --transcript and --quiet");
       }
       style = chosen;
     };
     command.add_flag_callback(name, choose, text);
   };
-  add("--table", RunStyle::table, "Show a table, one column a server (usual for a short scenario)");
-  add("--highlights", RunStyle::highlights, "Show a table without the messages");
-  add("--milestones", RunStyle::milestones, "Show a table of roles, votes, members and faults");
-  add("--transcript", RunStyle::transcript, "Show sentences");
-  add("-q,--quiet", RunStyle::quiet, "Show only the verdict (usual for several scenarios)");
+  add("--table", RunStyle::table, "Show every event (default for one short scenario)");
+  add("--highlights", RunStyle::highlights, "Show every event except messages");
+  add("--milestones", RunStyle::milestones,
+      "Show only roles, votes, configurations and faults\n(default for one long scenario)");
+  add("--transcript", RunStyle::transcript, "Show the events as sentences, not as a table");
+  add("-q,--quiet", RunStyle::quiet, "Show only the verdict (default for several scenarios)");
 }
 
 }  // namespace
 
 void add_run(CLI::App& app, Chosen& chosen) {
   const auto options = std::make_shared<RunOptions>();
-  CLI::App& command = *app.add_subcommand("run", "Run scenarios, and watch");
+  CLI::App& command = *app.add_subcommand("run", "Run scenarios in the simulator");
   command.footer(run_examples);
   command
-      .add_option("FILE", options->scenarios, "Scenarios, or folders of them; - is standard input")
+      .add_option("FILE", options->scenarios, "Scenario files or directories; - is standard input")
       ->required();
   add_node_choice(command, options->node);
-  command.add_option("--seed", options->seed, "Let chance begin elsewhere")
+  command
+      .add_option("--seed", options->seed,
+                  "Seed for the random number generator\n(default: the scenario's seed)")
       ->check(whole_number())
       ->type_name("N");
   command
-      .add_option("--seeds", options->seeds,
-                  "Run each with so many seeds, from 1 or --seed on: does any fail?")
-      ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1'000'000}))
+      .add_option("--seeds", options->seeds, "Run N seeds per scenario, starting at --seed or 1")
+      ->check(whole_number() & CLI::Range(1, 1'000'000).description(""))
       ->type_name("N");
   command
       .add_option("--trace", options->trace_file,
-                  "Record the run: .html (player), .svg, .jsonl or .txt (transcript)")
+                  "Save the trace: .html (player), .svg (diagram),\n"
+                  ".jsonl (data) or .txt (transcript)")
       ->type_name("OUT");
   add_styles(command, options->style);
   choose(command, chosen, options, run_command);

@@ -10,6 +10,7 @@
 #include "cli/console/line_reader.h"
 #include "cli/files/input_limit.h"
 #include "simulation/catalogue.h"
+#include "text/counted.h"
 
 namespace raft {
 namespace {
@@ -23,10 +24,10 @@ struct ShellOptions {
 
 void greet(const ShellOptions& options, const NodeType& node) {
   const std::string text = fmt::format(
-      "{} servers, node {}, seed {}. Nothing moves until you say so.\n"
-      "Type 'timeout S1', or 'help'. Tab completes, the arrow up brings lines back.\n"
-      "Ctrl-D ends.\n",
-      options.servers, to_string(node), options.seed);
+      "Simulating {} with node {}, seed {}.\n"
+      "The cluster advances only when you enter a statement. Try 'timeout S1'.\n"
+      "'help' lists the statements, Tab completes a word, and Ctrl-D exits.\n",
+      counted(options.servers, "server"), to_string(node), options.seed);
   fmt::print("{}", fitted(options.screen, text));
 }
 
@@ -66,32 +67,37 @@ int shell_command(const ShellOptions& options) {
 
 // ---- its words and options
 
-constexpr const char* shell_examples = R"(Type 'help' inside; Tab completes. A first session:
-  timeout S1                           S1 stands for election
-  flights                              which messages are on their way
-  deliver                              they arrive; the votes set out
-  deliver                              S1 has a majority and leads
-  propose S1 x=1
-  run 100ms                            let time pass
-  show                                 what each server knows
-  undo                                 as if the last line had not been typed
-  save my.raft                         'raft run my.raft' repeats it all
+constexpr const char* shell_examples =
+    R"(The shell accepts the same statements as a scenario file. Enter 'help' to list
+them. Tab completes a word, and the up arrow recalls earlier lines.
 
-A script works as well: raft shell < lines.txt
-It then returns 1 if an expectation was not met or an invariant broke, 2 after a bad line, 3 if
-only an 'expect linearizable' is undecided.)";
+A first session, after 'raft shell --node plain-safety':
+  timeout S1          Make S1 start an election.
+  flights             List the messages in flight.
+  deliver             Deliver the vote requests.
+  deliver             Deliver the votes. S1 becomes leader.
+  propose S1 x=1      Send a command to the leader.
+  run 100ms           Advance the clock.
+  show                Show each server's state.
+  undo                Undo the last statement.
+  save my.raft        Save the session, to replay with 'raft run my.raft'.
+
+To run a script: raft shell < lines.txt
+
+Exit codes for a script: 0 success; 1 an expectation failed or an invariant was
+violated; 2 a line was not valid; 3 an 'expect linearizable' was undecided.)";
 
 }  // namespace
 
 void add_shell(CLI::App& app, Chosen& chosen) {
   const auto options = std::make_shared<ShellOptions>();
-  CLI::App& command = *app.add_subcommand("shell", "Lead a cluster by hand, line by line");
+  CLI::App& command = *app.add_subcommand("shell", "Control a simulated cluster interactively");
   command.footer(shell_examples);
   add_node_choice(command, options->node);
-  command.add_option("--servers", options->servers, "How many servers begin")
+  command.add_option("--servers", options->servers, "Initial number of servers (default: 3)")
       ->check(whole_number() & CLI::Range(1, 64).description(""))
       ->type_name("N");
-  command.add_option("--seed", options->seed, "Where chance begins")
+  command.add_option("--seed", options->seed, "Seed for the random number generator (default: 1)")
       ->check(whole_number())
       ->type_name("N");
   choose(command, chosen, options, shell_command);

@@ -64,10 +64,10 @@ std::string choice() { return fmt::format("{}", fmt::join(forms | std::views::ke
 int trace_command(const TraceOptions& options) {
   const Draw draw = find_form(options.form);
   if (!draw) {
-    return refuse(fmt::format("there is no form '{}'; choose from {}", options.form, choice()));
+    return refuse(fmt::format("unknown format '{}'; choose from {}", options.form, choice()));
   }
   if (options.files.size() > 1 && !options.merge) {
-    return refuse("these are several traces; --merge makes one run of what members have recorded");
+    return refuse("got several traces; pass one, or add --merge to combine those of one cluster");
   }
   const auto trace =
       options.merge ? read_merged(options.files) : read_trace_file(options.files.front());
@@ -85,32 +85,38 @@ int trace_command(const TraceOptions& options) {
 
 // ---- its words and options
 
-constexpr const char* trace_examples = R"(Examples:
-  raft run diagrams/02-election/first-leader.raft --quiet --trace run.jsonl
-                                       record a run
-  raft trace run.jsonl --to terminal   look at it again
+constexpr const char* trace_examples = R"(Formats:
+  terminal     a table with one column per server
+  transcript   one sentence per event
+  html         a page that replays the run in a browser
+  svg          a space-time diagram
+  history      the clients' operations, as input for 'raft check'
+  shiviz       a log for https://bestchai.bitbucket.io/shiviz/
+  perfetto     JSON for https://ui.perfetto.dev
+
+Examples:
+  raft run diagrams/02-election/basic-election.raft --quiet --trace run.jsonl
+      Record a trace.
+  raft trace run.jsonl --to terminal
+      Show it in the terminal.
   raft trace run.jsonl --to html -o run.html
-                                       a page that plays it
-  raft trace run.jsonl --to svg -o run.svg
-  raft trace run.jsonl --to history    what the clients saw, for 'raft check'
-  raft trace run.jsonl --to shiviz -o run.log
-                                       for https://bestchai.bitbucket.io/shiviz/
-  raft trace run.jsonl --to perfetto -o run.json
-                                       for https://ui.perfetto.dev
+      Convert it to a web page.
   raft trace trace/*.jsonl --merge --to html -o run.html
-                                       what real members did (raftd --trace))";
+      Do the same for the traces of a real cluster.)";
 
 }  // namespace
 
 void add_trace(CLI::App& app, Chosen& chosen) {
   const auto options = std::make_shared<TraceOptions>();
-  CLI::App& command = *app.add_subcommand("trace", "Show a recorded run in another form");
+  CLI::App& command = *app.add_subcommand("trace", "Convert a recorded trace to another format");
   command.footer(trace_examples);
-  command.add_option("FILE", options->files, "A trace (.jsonl); - is standard input")->required();
-  command.add_flag("--merge", options->merge,
-                   "Make one run of what several members have recorded (raftd --trace)");
-  command.add_option("--to", options->form, "The form: " + choice())->type_name("FORM")->required();
-  command.add_option("-o,--output", options->output, "Write to this file")->type_name("FILE");
+  command.add_option("FILE", options->files, "Trace (.jsonl); - is standard input")->required();
+  command.add_flag("--merge", options->merge, "Combine the members' traces from raftd --trace");
+  command.add_option("--to", options->form, "Output format, from the list below (required)")
+      ->type_name("FORMAT")
+      ->required();
+  command.add_option("-o,--output", options->output, "Output file (default: standard output)")
+      ->type_name("FILE");
   choose(command, chosen, options, trace_command);
 }
 

@@ -52,29 +52,35 @@ int wal_verify(const WalOptions& options) {
 
 // ---- its words and options
 
-constexpr const char* wal_examples =
-    R"(A write-ahead log is a directory of segments, 0000000000000001.wal and so on. Each begins
-with a header, and then has batches: what one sync made durable, whole or not at all. Every
-512 bytes have a checksum. The latest snapshot stands beside them, in a file that is called after
-the last entry which it replaces: 000000000000000a.snapshot. The file 'manifest' records how far
-the log was synced. Nothing is changed, even while a member runs. A program that links
-raft::server writes such a log (docs/library.md); no other command here does.
+constexpr const char* wal_examples = R"(A write-ahead log is a directory that contains:
+  - Segments, such as 0000000000000001.wal. Each has a header followed by
+    batches. A batch holds the records of one sync and is recovered completely
+    or not at all. Every 512 bytes have a checksum.
+  - The latest snapshot, named after the last entry that it replaces, such as
+    000000000000000a.snapshot.
+  - The file 'manifest', which records how far the log was synced.
+
+Programs that link raft::server write such logs (docs/library.md). These
+commands only read them, so they are safe to use while the member is running.
 
 Examples:
-  raft wal verify member-1/wal         would a member start with this?
-  raft wal dump member-1/wal           every record, the oldest first
+  raft wal verify member-1/wal
+      Check whether a member could start from this log.
+  raft wal dump member-1/wal
+      Print every record, oldest first.
   raft wal dump member-1/wal/0000000000000002.wal
-                                       those of one segment
+      Print the records of one segment.
 
-Returns 0 if the log is sound, which includes a last batch that a power failure has torn;
-1 if it is damaged, with the file, the byte and what to do; 2 if it cannot be read.)";
+Exit codes: 0 the log is sound, even if a power failure tore its last batch;
+1 it is corrupt (the message gives the file, the offset and what to do); 2 it
+cannot be read.)";
 
 void add_wal_command(CLI::App& wal, Chosen& chosen, const char* name, const char* about,
                      int (*work)(const WalOptions&)) {
   const auto options = std::make_shared<WalOptions>();
   CLI::App& command = *wal.add_subcommand(name, about);
   command.footer(wal_examples);
-  command.add_option("PATH", options->path, "A log's directory, or the file of one segment")
+  command.add_option("PATH", options->path, "Directory of the log, or one segment file")
       ->required();
   choose(command, chosen, options, work);
 }
@@ -82,12 +88,11 @@ void add_wal_command(CLI::App& wal, Chosen& chosen, const char* name, const char
 }  // namespace
 
 void add_wal(CLI::App& app, Chosen& chosen) {
-  CLI::App& command = *app.add_subcommand("wal", "Look at a member's write-ahead log");
+  CLI::App& command = *app.add_subcommand("wal", "Inspect a member's write-ahead log");
   command.footer(wal_examples);
   command.require_subcommand(1);
-  add_wal_command(command, chosen, "dump", "Show every record", wal_dump);
-  add_wal_command(command, chosen, "verify", "Say whether a member would start with it",
-                  wal_verify);
+  add_wal_command(command, chosen, "dump", "Print every record", wal_dump);
+  add_wal_command(command, chosen, "verify", "Check the log for corruption", wal_verify);
 }
 
 }  // namespace raft

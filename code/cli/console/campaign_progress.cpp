@@ -24,8 +24,8 @@ std::string CampaignProgress::line(const CampaignResult& so_far) const {
   const auto done = static_cast<double>(so_far.tally.runs);
   const double rate = done / std::max(seconds(), 0.001);
   const double left = (static_cast<double>(seeds_) - done) / std::max(rate, 0.001);
-  return fmt::format("{} of {} seeds, {:.0f} a second, {:.0f} s left, {} failed", so_far.tally.runs,
-                     seeds_, rate, left, so_far.failed ? 1 : 0);
+  return fmt::format("{} of {} seeds, {:.0f} per second, {:.0f} s left, {} failed",
+                     so_far.tally.runs, seeds_, rate, left, so_far.failed ? 1 : 0);
 }
 
 void CampaignProgress::show(const CampaignResult& so_far) {

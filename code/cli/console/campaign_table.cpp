@@ -2,8 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <array>
 #include <nlohmann/json.hpp>
 #include <span>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -14,8 +17,50 @@
 namespace raft {
 namespace {
 
+// A fault's name is its key in the JSON report and cannot change. These have a different label in
+// the table.
+constexpr auto fault_labels = std::to_array<std::pair<std::string_view, std::string_view>>({
+    {"server cut off", "isolated server"},
+    {"leader deaf or unheard", "one-way cut of the leader"},
+    {"loss of messages", "message loss"},
+    {"duplication of messages", "message duplication"},
+    {"messages held back", "delayed messages"},
+    {"messages dropped by hand", "targeted drops"},
+    {"messages duplicated by hand", "targeted duplicates"},
+    {"messages out of turn", "reordered messages"},
+    {"crash while words travel", "crash during a broadcast"},
+    {"wrong clocks", "clock drift"},
+    {"election out of season", "early election timeout"},
+    {"clash of candidates", "competing candidates"},
+    {"change asked of anyone", "change sent to any server"},
+    {"changes in a row", "back-to-back changes"},
+    {"change that few hear of", "partly replicated change"},
+    {"laggard stands", "candidate with a stale log"},
+    {"rivals take turns", "alternating leaders"},
+    {"words of an old leader", "messages from an old leader"},
+    {"voter restarts in between", "restart between two votes"},
+    {"leader with a long tail", "long uncommitted suffix"},
+    {"answers that come late", "late responses"},
+    {"confirmed in another term", "response from an old term"},
+    {"change that is taken back", "overwritten change"},
+    {"change that the old miss", "old voters miss a change"},
+    {"rotten disk", "corrupt log"},
+    {"leadership handed over", "leadership transfer"},
+    {"crash while it is handed over", "crash during a transfer"},
+    {"successor that is called late", "late TimeoutNow"},
+    {"newcomer that does not run", "new server that is down"},
+    {"past leader that is heard", "old leader that still sends"},
+    {"hasty laggard", "stale log and a fast clock"},
+});
+
+std::string_view fault_label(std::string_view name) {
+  const auto found =
+      std::ranges::find(fault_labels, name, [](const auto& label) { return label.first; });
+  return found == fault_labels.end() ? name : found->second;
+}
+
 std::string row(std::string_view name, std::uint64_t count) {
-  return fmt::format("  {:<27}{:>8}", name, count);
+  return fmt::format("  {:<27}{:>8}", fault_label(name), count);
 }
 
 // In two columns, in the order of the kinds.
@@ -43,20 +88,20 @@ double share(std::uint64_t part, std::uint64_t whole) {
 
 std::string happened_rows(const Tally& t) {
   return line("virtual time",
-              fmt::format("{:.0f} s, in {} steps of servers", seconds(t.virtual_time), t.steps)) +
-         line("messages", fmt::format("{} sent, {} lost, {} twice", t.messages_sent,
+              fmt::format("{:.0f} s, in {} server steps", seconds(t.virtual_time), t.steps)) +
+         line("messages", fmt::format("{} sent, {} lost, {} duplicated", t.messages_sent,
                                       t.messages_lost, t.messages_duplicated)) +
-         line("elections", fmt::format("{} begun, {} won, in {} terms", t.elections_begun,
+         line("elections", fmt::format("{} started, {} won, in {} terms", t.elections_begun,
                                        t.elections_won, t.terms)) +
          line("committed entries", fmt::format("{}", t.commits)) +
-         line("changes of the members", fmt::format("{}", t.member_changes)) +
+         line("membership changes", fmt::format("{}", t.member_changes)) +
          line("crashes", fmt::format("{}", t.crashes)) +
-         line("clients' operations", fmt::format("{}, {} of them reads", t.operations, t.reads)) +
-         line("their answers", fmt::format("{}, {} never came", t.answered, t.unknown)) +
+         line("client operations", fmt::format("{}, {} of them reads", t.operations, t.reads)) +
+         line("responses", fmt::format("{} received, {} missing", t.answered, t.unknown)) +
          (t.undecided == 0 ? "" : line("undecided histories", fmt::format("{}", t.undecided))) +
          line("unavailable", fmt::format("{:.1f} % of the clients' time",
                                          share(t.unavailable_time, t.client_time))) +
-         line("longest silence", fmt::format("{:.1f} s", seconds(t.longest_silence)));
+         line("longest outage", fmt::format("{:.1f} s", seconds(t.longest_silence)));
 }
 
 nlohmann::ordered_json counts_of(const Tally& t) {
@@ -109,13 +154,13 @@ std::span<const Trouble> troubles_of(const NodeType& node) {
 std::string campaign_table(const CampaignPlan& plan, const CampaignResult& result,
                            const Screen& screen) {
   const Tally& tally = result.tally;
-  const std::string seeds = tally.runs == 0 ? "no seed"
+  const std::string seeds = tally.runs == 0 ? "no seeds"
                                             : fmt::format("seeds {} to {}", plan.first_seed,
                                                           plan.first_seed + tally.runs - 1);
-  return bold(screen, fmt::format("{}, {}", to_string(*plan.node), seeds)) + "\n\nTroubles\n" +
-         kind_rows(troubles_of(*plan.node), tally.troubles) +
-         "\nWhat the cluster had to live with\n" +
-         kind_rows(background_faults(), tally.background_faults) + "\nWhat happened\n" +
+  return bold(screen, fmt::format("{}, {}", to_string(*plan.node), seeds)) +
+         "\n\nFaults injected\n" + kind_rows(troubles_of(*plan.node), tally.troubles) +
+         "\nFaults that remained while a majority had to recover\n" +
+         kind_rows(background_faults(), tally.background_faults) + "\nTotals\n" +
          happened_rows(tally);
 }
 

@@ -25,7 +25,7 @@ double ExploreProgress::seconds() const {
 
 void ExploreProgress::show(const SearchNumbers& numbers, double time) {
   const std::string line = fmt::format(
-      "{} states, {} waiting, depth {}, {}/s, {} MB, {:.0f} s", with_commas(numbers.worlds),
+      "{} states, {} queued, depth {}, {}/s, {} MB, {:.0f} s", with_commas(numbers.worlds),
       with_commas(numbers.waiting), numbers.depth,
       with_commas(static_cast<std::uint64_t>(static_cast<double>(numbers.worlds) / time)),
       numbers.bytes >> 20, time);

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <sstream>
 #include <vector>
 
@@ -18,13 +19,11 @@ std::expected<const NodeType*, std::string> chosen_node(const NodeChoice& choice
     return find_node_variant(choice.node.empty() ? otherwise : choice.node, rules);
   }
   if (!choice.without.empty()) {
-    return std::unexpected(
-        "--bug and --without do not go together: a bug is one of the whole node");
+    return std::unexpected("--bug cannot be combined with --without; remove one of them");
   }
   if (!choice.node.empty() && choice.node != "raft" && choice.node != "membership") {
-    return std::unexpected(
-        fmt::format("--bug and --node {} do not go together: a bug is one of the whole node, raft",
-                    choice.node));
+    return std::unexpected(fmt::format(
+        "--bug cannot be combined with --node {}: each bug has its own node", choice.node));
   }
   const auto bug = find_bug(choice.bug);
   if (!bug) return std::unexpected(bug.error());
@@ -36,6 +35,19 @@ std::string node_as_options(const NodeType& node) {
   std::string text = " --node " + node.name;
   for (const std::string& rule : node.without) text += " --without " + rule;
   return text;
+}
+
+std::string plain_source(std::string_view node_name) {
+  constexpr std::string_view prefix = "plain-";
+  if (!node_name.starts_with(prefix)) return "";
+  return fmt::format("code/plain/{}/raft.h", node_name.substr(prefix.size()));
+}
+
+std::vector<std::string> plain_nodes_first() {
+  std::vector<std::string> names = node_names();
+  std::ranges::stable_partition(
+      names, [](const std::string& name) { return !plain_source(name).empty(); });
+  return names;
 }
 
 }  // namespace raft

@@ -6,6 +6,7 @@
 #include <expected>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "simulation/catalogue.h"
 
@@ -28,5 +29,11 @@ std::expected<const NodeType*, std::string> chosen_node(const NodeChoice& choice
 
 /// The node as the options of a command: " --node safety --without Durability".
 std::string node_as_options(const NodeType& node);
+
+/// The source file of a version of the plain Raft, or "" if `node_name` is any other node.
+std::string plain_source(std::string_view node_name);
+
+/// The names of all nodes, with the versions of the plain Raft first.
+std::vector<std::string> plain_nodes_first();
 
 }  // namespace raft

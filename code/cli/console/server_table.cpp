@@ -45,11 +45,11 @@ std::string log_text(const Log& log, std::size_t width) {
     text = longer;
   }
   if (before.value == 0) return text.empty() ? "empty" : text;
-  return fmt::format("{} before{}", before.value, text.empty() ? "" : ", " + text);
+  return fmt::format("{} earlier{}", before.value, text.empty() ? "" : ", " + text);
 }
 
 std::string state_of(const Stage& stage, ServerId server, const View& view) {
-  if (!stage.running(server)) return "stopped";
+  if (!stage.running(server)) return "crashed";
   std::string text(role_text(view.role));
   if (stage.paused(server)) text += ", paused";
   return text;
@@ -75,14 +75,14 @@ std::string server_table(const Stage& stage, const Screen& screen) {
 }
 
 std::string flight_table(const Stage& stage, const Screen& screen) {
-  std::vector<Cells> rows = {{"way", "arrives", "message"}};
+  std::vector<Cells> rows = {{"link", "arrives", "message"}};
   for (const Flight* flight : stage.in_flight()) {
     const Message& message = flight->message;
     rows.push_back({fmt::format("{} -> {}", to_string(message.from), to_string(message.to)),
                     stage.is_held(*flight) ? "held" : milliseconds(flight->due) + " ms",
                     contents_of(message)});
   }
-  if (rows.size() == 1) return "  No message is on its way.\n";
+  if (rows.size() == 1) return "  No messages are in flight.\n";
   return aligned(rows, screen);
 }
 

@@ -19,6 +19,7 @@
 #include "scenario/completion.h"
 #include "scenario/scenario_printer.h"
 #include "scenario/scenario_words.h"
+#include "text/counted.h"
 #include "text/lines.h"
 #include "text/readable.h"
 
@@ -34,13 +35,13 @@ struct OwnCommand {
 };
 
 constexpr auto own_commands = std::to_array<OwnCommand>({
-    {"flights", "flights", "Which messages are on their way."},
-    {"help", "help [WORD]", "What can be typed, or what a verb or condition means."},
-    {"quit", "quit", "Ends the session."},
-    {"save", "save FILE", "Writes the lines so far as a scenario for 'raft run'."},
-    {"show", "show", "What each server knows."},
-    {"trace", "trace FILE", "Writes the trace so far: .html, .svg, .jsonl or .txt."},
-    {"undo", "undo", "Takes back the last line that did something."},
+    {"flights", "flights", "List the messages in flight."},
+    {"help", "help [WORD]", "List all statements and conditions, or describe one."},
+    {"quit", "quit", "Exit the shell."},
+    {"save", "save FILE", "Save the session as a scenario for 'raft run'."},
+    {"show", "show", "Show each server's role, term, vote, commit index and log."},
+    {"trace", "trace FILE", "Save the trace so far: .html, .svg, .jsonl or .txt."},
+    {"undo", "undo", "Undo the last statement."},
 });
 
 const OwnCommand* find_own(std::string_view name) {
@@ -57,7 +58,7 @@ std::vector<std::string_view> own_verbs() {
 }
 
 std::string own_help() {
-  std::string text = "THE SHELL ITSELF\n";
+  std::string text = "SHELL COMMANDS\n";
   for (const OwnCommand& command : own_commands) {
     text += fmt::format("  {:<12} {}\n", command.synopsis, as_typed(command.help));
   }
@@ -153,7 +154,7 @@ ShellReply Shell::own(std::string_view verb, const std::string& rest, bool& is_o
   const bool wants_file = verb == "save" || verb == "trace";
   if (wants_file == rest.empty() && verb != "help") {
     const std::string_view usage = command->synopsis;
-    return {Kind::bad, fmt::format("{}:{}: say it like this: {}\n", name_, line_, usage)};
+    return {Kind::bad, fmt::format("{}:{}: usage: {}\n", name_, line_, usage)};
   }
   if (verb == "help") return help(rest);
   if (verb == "quit") return {Kind::ended, ""};
@@ -173,32 +174,32 @@ ShellReply Shell::help(const std::string& about) const {
   for (const ScenarioWord& condition : scenario_expectations()) {
     if (condition.name != about) continue;
     text += (text.empty() ? "" : "\n") +
-            ("A condition, for 'expect' and 'run until':\n" + scenario_help(condition));
+            ("A condition for 'expect' and 'run until':\n" + scenario_help(condition));
   }
   if (!text.empty()) return {Kind::good, fitted(screen_, text)};
-  return {Kind::bad, fmt::format("{}:{}: there is no verb and no condition '{}'; 'help' lists "
-                                 "them all\n",
+  return {Kind::bad, fmt::format("{}:{}: unknown statement or condition '{}'; 'help' lists them\n",
                                  name_, line_, readable(about))};
 }
 
 ShellReply Shell::undo() {
   if (session_.performed().empty())
-    return {Kind::bad, fmt::format("{}:{}: nothing is left to undo\n", name_, line_)};
+    return {Kind::bad, fmt::format("{}:{}: nothing to undo\n", name_, line_)};
   const std::string undone = session_.performed().back().statement.text;
   session_.undo();
-  return {Kind::good, fmt::format("  taken back: {}\n", undone)};
+  return {Kind::good, fmt::format("  undone: {}\n", undone)};
 }
 
 ShellReply Shell::save(const std::string& path) const {
   const auto written = write_file(path, scenario());
   if (!written) return {Kind::bad, fmt::format("{}:{}: {}\n", name_, line_, written.error())};
-  return {Kind::good, as_typed(fmt::format("  saved: raft run {}\n", shell_word(path)))};
+  return {Kind::good,
+          as_typed(fmt::format("  saved; to replay it: raft run {}\n", shell_word(path)))};
 }
 
 ShellReply Shell::write_trace(const std::string& path) const {
   const auto written = write_trace_file(path, stage().trace());
   if (!written) return {Kind::bad, fmt::format("{}:{}: {}\n", name_, line_, written.error())};
-  return {Kind::good, fmt::format("  the trace so far: {}{}\n", path, *written)};
+  return {Kind::good, fmt::format("  trace saved: {}{}\n", path, *written)};
 }
 
 std::string Shell::scenario() const {
@@ -209,12 +210,12 @@ std::string Shell::scenario() const {
 
 ShellReply Shell::begin_again(const Statement& statement) {
   if (session_.begun()) {
-    return bad(statement, "this belongs to the beginning, and the cluster has moved already",
-               "take back what has happened with undo, or begin another session");
+    return bad(statement, "setup statements must come before the first action",
+               "undo the earlier actions, or start a new session");
   }
   session_.perform(statement);
   const StageSetup& setup = stage().setup();
-  return {Kind::good, fmt::format("  {} servers, node {}, seed {}\n", setup.servers,
+  return {Kind::good, fmt::format("  {}, node {}, seed {}\n", counted(setup.servers, "server"),
                                   to_string(*setup.node), setup.seed)};
 }
 
@@ -224,8 +225,8 @@ ShellReply Shell::perform(const Statement& statement) {
   const bool was_broken = stage().violation().has_value();
   if (was_broken && !tells) {
     return bad(statement,
-               fmt::format("the run has ended: {} is broken", stage().violation()->invariant),
-               "take back the last line with undo, or save it all with save FILE");
+               fmt::format("the run has ended: {} is violated", stage().violation()->invariant),
+               "use 'undo' to go back, or 'save FILE' to keep the run");
   }
   const std::size_t seen = stage().trace().events.size();
   const StatementOutcome outcome = session_.perform(statement);
@@ -291,16 +292,15 @@ std::string Shell::news(std::size_t seen) const {
     text += news_line(screen_, time, event, deed(event, steps.flights()));
   }
   if (heartbeats > 0) {
-    text += dim(screen_, fmt::format("{:>9}  {} heartbeats and answers brought nothing new", "",
-                                     heartbeats)) +
-            "\n";
+    const std::string hidden = counted(heartbeats, "routine heartbeat event") + " not shown";
+    text += dim(screen_, fmt::format("{:>9}  {}", "", hidden)) + "\n";
   }
   return text;
 }
 
 std::string Shell::story_of_violation() const {
   const StageSetup& setup = stage().setup();
-  return "\n" + red(screen_, "An invariant is broken, and the run has ended.") + "\n" +
+  return "\n" + red(screen_, "An invariant is violated, so the run has ended.") + "\n" +
          violation_report(*stage().violation(), {.node = *setup.node, .seed = setup.seed}) + "\n";
 }
 

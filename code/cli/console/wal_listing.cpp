@@ -24,6 +24,11 @@ std::string position_words(LogPosition position) {
   return fmt::format("index {}, term {}", position.index.value, position.term.value);
 }
 
+std::string term_and_vote_text(const TermAndVote& state) {
+  return fmt::format("term {}, {}", state.current_term.value,
+                     state.voted_for ? "voted for " + to_string(*state.voted_for) : "no vote");
+}
+
 std::string entry_line(const Entry& entry, LogIndex index) {
   static constexpr const char* kinds[] = {"command", "no-op", "configuration"};
   const std::string_view bytes = entry.command.bytes();
@@ -37,12 +42,11 @@ std::string entry_line(const Entry& entry, LogIndex index) {
 
 struct RecordLines {
   std::string operator()(const SegmentBegins& record) const {
-    return "          the segment begins; before it the log ended at " +
-           position_words(record.last) + "\n";
+    return "          start of segment; the log before it ends at " + position_words(record.last) +
+           "\n";
   }
   std::string operator()(const TermAndVote& record) const {
-    return fmt::format("          term {}, voted for {}\n", record.current_term.value,
-                       record.voted_for ? to_string(*record.voted_for) : "nobody");
+    return "          " + term_and_vote_text(record) + "\n";
   }
   std::string operator()(const LogStart& record) const {
     return "          the log starts after " + position_words(record.position) + "\n";
@@ -50,7 +54,7 @@ struct RecordLines {
   std::string operator()(const EntriesAfter& record) const {
     std::string text =
         fmt::format("          after {}: {}\n", position_words(record.after),
-                    record.entries.empty() ? "the log ends there"
+                    record.entries.empty() ? "truncate the log"
                                            : counted(record.entries.size(), "entry", "entries"));
     LogIndex index = record.after.index;
     for (const Entry& entry : record.entries) text += entry_line(entry, index = index.next());
@@ -84,27 +88,24 @@ std::expected<SegmentEnd, Unrecoverable> list_segment(const SegmentBytes& segmen
   };
   const auto end = visit_batches(segment, list_batch);
   if (!end) return end;
-  text += fmt::format("{:>8}  {}\n", end->offset,
-                      end->torn == 0 ? "nothing is written from here on"
-                                     : "a torn batch: a power failure came before its sync");
+  text += fmt::format(
+      "{:>8}  {}\n", end->offset,
+      end->torn == 0 ? "end of data" : "a torn batch: the power failed before it was synced");
   return end;
 }
 
 std::string summary(const Recovered& found, const Snapshot& snapshot, std::size_t segments) {
   const Log& log = found.saved.log;
-  std::string text = fmt::format("{}; term {}, voted for {}; ", counted(segments, "segment"),
-                                 found.saved.term_and_vote.current_term.value,
-                                 found.saved.term_and_vote.voted_for
-                                     ? to_string(*found.saved.term_and_vote.voted_for)
-                                     : "nobody");
+  std::string text = fmt::format("{}; {}; ", counted(segments, "segment"),
+                                 term_and_vote_text(found.saved.term_and_vote));
   text += log.empty()
-              ? "no entry"
+              ? "no entries"
               : fmt::format("entries {} to {}", log.first_index().value, log.last_index().value);
   if (snapshot != Snapshot{}) {
-    text += fmt::format("; a snapshot of the state after index {}", snapshot.last.index.value);
+    text += fmt::format("; a snapshot up to index {}", snapshot.last.index.value);
   }
   if (!found.torn) return text;
-  return text + fmt::format("; a torn batch at byte {} of {} will be cut", found.torn->offset,
+  return text + fmt::format("; a torn batch at byte {} of {} will be discarded", found.torn->offset,
                             found.torn->file);
 }
 
@@ -118,7 +119,7 @@ std::expected<Snapshot, Unrecoverable> latest_snapshot(const DiskReader& disk,
 
 std::string snapshot_line(const Snapshot& snapshot) {
   if (snapshot == Snapshot{}) return "";
-  return fmt::format("{}  the state after {}, {} bytes\n", snapshot_name(snapshot.last.index),
+  return fmt::format("{}  snapshot up to {}, {} bytes\n", snapshot_name(snapshot.last.index),
                      position_words(snapshot.last), with_commas(snapshot.size));
 }
 
@@ -132,9 +133,8 @@ std::expected<std::string, Unrecoverable> verified_empty_wal(const DiskReader& d
   }
   const auto snapshot = *manifest ? latest_snapshot(disk, owner) : Snapshot{};
   if (!snapshot) return std::unexpected(snapshot.error());
-  if (*snapshot == Snapshot{}) return "no segment: a member that starts here remembers nothing";
-  return fmt::format("no segment; a snapshot of the state after index {}",
-                     snapshot->last.index.value);
+  if (*snapshot == Snapshot{}) return "no segments: a member would start with an empty log";
+  return fmt::format("no segments; a snapshot up to index {}", snapshot->last.index.value);
 }
 
 }  // namespace
@@ -168,8 +168,8 @@ std::expected<std::string, Unrecoverable> verified_wal(const DiskReader& disk,
     std::string ignored;
     const auto listed = list_segment(*segment, ignored);
     if (!listed) return std::unexpected(listed.error());
-    return listed->torn == 0 ? "every batch is whole"
-                             : "every batch is whole but the last, torn one";
+    return listed->torn == 0 ? "every batch is complete"
+                             : "every batch is complete except the last, which is torn";
   }
   const auto found = recover(disk, {.owner = segment->header.owner});
   if (!found) return std::unexpected(found.error());

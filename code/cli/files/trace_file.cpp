@@ -26,7 +26,7 @@ std::expected<void, std::string> check_trace_file(const std::string& path) {
     if (path.ends_with(suffix) && path != suffix) return {};
   }
   return std::unexpected(fmt::format(
-      "'{}' does not say in which form: end the name with .html, .svg, .jsonl or .txt", path));
+      "unknown trace format for '{}'; end the name with .html, .svg, .jsonl or .txt", path));
 }
 
 std::expected<std::string, std::string> write_trace_file(const std::string& path,
@@ -48,8 +48,8 @@ std::expected<std::string, std::string> write_trace_file(const std::string& path
     written = write_file(path, svg(trace));
   } else {
     written = write_file(path, svg(trace, {.detail = Detail::milestones}));
-    left_out = fmt::format(" (the milestones of {} events; a .html file has them all)",
-                           trace.events.size());
+    left_out =
+        fmt::format(" (milestones only; use .html to get all {} events)", trace.events.size());
   }
   if (!written) return std::unexpected(written.error());
   return left_out;
