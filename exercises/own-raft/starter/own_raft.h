@@ -34,9 +34,10 @@
 //                  append(entry)         adds one Entry at the end
 //                  truncate_from(index)  deletes that entry and all later ones
 //                  from(index, n)        a std::span of up to n entries, starting at that index
-//   Entries      The entries in an AppendEntries: a read-only list with size(), empty(), span() and
-//                range-for. A message outlives the step, so it needs a copy of the span that
-//                Log::from returns. entries_from(), at the end of this file, makes that copy.
+//   Entries      The entries in an AppendEntries: a read-only sequence with size(), empty(), span()
+//                and range-for. It owns its entries, because a message outlives the step that sends
+//                it. The span from Log::from only points into the log, so it doesn't convert to
+//                Entries. Call entries_from(), at the end of this file, which makes the copy.
 //
 // ---- Messages (code/node/messages.h)
 //
@@ -45,8 +46,9 @@
 //   RequestVoteReply    {.vote_granted}
 //   AppendEntries       {.prev_log, .entries, .leader_commit}. prev_log is a LogPosition.
 //   AppendEntriesReply  {.success, .match_index, .prev_log_index, .conflict}. On success, set
-//                       match_index to the last index that the request covered. The other two
-//                       fields are for a rejection, and only your own leader reads them. You can
+//                       match_index to the last index that the request covered. A rejection can
+//                       echo the request's index in prev_log_index, and give the leader a hint in
+//                       conflict, a LogPosition. Only your own code acts on these two, and you can
 //                       leave them out until level 9.
 //
 // ---- State and output (exercises/own-raft/battery/stranger.h, code/node/effects.h)
