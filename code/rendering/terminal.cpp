@@ -63,7 +63,8 @@ class Table {
         everyone_(everyone_in(trace)),
         present_(trace.header.servers),
         width_(std::max<std::size_t>(options.width, 40)),
-        paint_(options.colour) {
+        paint_(options.colour),
+        legend_(trace) {
     const std::size_t servers = std::max<std::size_t>(everyone_.size(), 1);
     column_ = (width_ - time_width) / servers;
     columns_ = column_ >= narrowest_column;

@@ -9,6 +9,13 @@
 
 namespace raft {
 
+TerminalLegend::TerminalLegend(const Trace& trace) {
+  for (const TraceEvent& event : trace.events) {
+    const std::string_view value = generated_value(event);
+    if (!value.empty()) generated_values_.emplace(value);
+  }
+}
+
 void TerminalLegend::add(Item item, std::string text) { items_.try_emplace(item, std::move(text)); }
 
 std::string TerminalLegend::add_line(const Look& server) {
@@ -44,6 +51,8 @@ void TerminalLegend::add_note(const Note& note) {
     if (!changed->members.learners.empty()) add(Item::learners, "+ precedes the learners");
   }
 
+  if (note.kind != NoteKind::fault) add_values(note.text);
+
   constexpr std::string_view digits = "0123456789";
   const std::size_t sign = note.text.find(" #");
   if (sign == std::string::npos) return;
@@ -52,7 +61,25 @@ void TerminalLegend::add_note(const Note& note) {
   if (!number.empty()) add(Item::index, "#" + number + " = log index " + number);
 }
 
+// A simulated client's value looks like a decimal number, but is a client ID and a counter.
+void TerminalLegend::add_values(const std::string& text) {
+  if (items_.contains(Item::value)) return;
+  constexpr std::string_view characters = "0123456789.";
+  std::size_t begin = text.find_first_of(characters);
+  while (begin != std::string::npos) {
+    const std::size_t end = text.find_first_not_of(characters, begin);
+    const std::string value = text.substr(begin, end - begin);
+    if (generated_values_.contains(value)) {
+      const std::size_t dot = value.find('.');
+      return add(Item::value, "value " + value + " = client " + value.substr(0, dot) +
+                                  "'s write number " + value.substr(dot + 1));
+    }
+    begin = text.find_first_of(characters, end);
+  }
+}
+
 void TerminalLegend::add_entry(const Entry& entry) {
+  if (entry.kind == EntryKind::command) add_values(entry_text(entry));
   if (entry.term == Term{}) return;  // written as the bare command
   const std::string term = to_string(entry.term);
   if (entry.kind == EntryKind::no_op) {

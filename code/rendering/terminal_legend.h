@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,9 @@ namespace raft {
 /// Collects notation while a table is drawn. The first use of each kind becomes its example.
 class TerminalLegend {
  public:
+  /// Starts an empty legend for a table of this trace.
+  explicit TerminalLegend(const Trace& trace);
+
   /// Records the line of a server in this state, and returns the character that draws it.
   std::string add_line(const Look& server);
   /// Records the marker that points to the acting server, and returns it.
@@ -42,6 +46,7 @@ class TerminalLegend {
     received,
     lost,
     command,
+    value,
     no_op,
     configuration,
     joint_entry,
@@ -55,7 +60,9 @@ class TerminalLegend {
 
   void add(Item item, std::string text);
   void add_entry(const Entry& entry);
+  void add_values(const std::string& text);
 
+  std::set<std::string> generated_values_;
   std::map<Item, std::string> items_;
 };
 

@@ -45,7 +45,13 @@ class Story {
     }
     text_ += "servers " + to_string(header.servers) + ", node " + readable(to_string(header.node)) +
              ", seed " + std::to_string(header.seed) + "\n" +
-             std::string(legend(trace_.header.terms)) + "\n\n";
+             std::string(legend(trace_.header.terms)) + "\n";
+    for (const TraceEvent& event : trace_.events) {
+      if (generated_value(event).empty()) continue;
+      text_ += "Clients write unique values: in x=2.5, 2.5 identifies client 2's fifth write.\n";
+      break;
+    }
+    text_ += "\n";
   }
 
   // One line: when, who, what.

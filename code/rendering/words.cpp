@@ -264,7 +264,8 @@ struct Deed {
            std::to_string(e.permille % 10) + "% of normal speed";
   }
   std::string operator()(const trace::DiskChanged& e) const {
-    return e.how == "well" ? "has a healthy disk again" : "has a disk change: " + readable(e.how);
+    if (e.how == "well") return "has a healthy disk again";
+    return e.how == "backup" ? "backs up its disk" : "has a disk fault: " + readable(e.how);
   }
   std::string operator()(const trace::LinkCut& e) const {
     return "messages from " + to_string(e.from) + " to " + to_string(e.to) +
@@ -333,6 +334,16 @@ std::string deed(const TraceEvent& event, const trace::Flights& flights) {
 std::string sentence(const TraceEvent& event, const trace::Flights& flights) {
   const std::string what = deed(event, flights);
   return event.server && !is_telling(event.what) ? to_string(*event.server) + " " + what : what;
+}
+
+std::string_view generated_value(const TraceEvent& event) {
+  const auto* request = std::get_if<trace::Invoked>(&event.what);
+  if (!request || event.server) return {};
+  const std::string_view command = request->command;
+  const std::size_t separator = command.find_last_of("= ");
+  if (separator == std::string_view::npos) return {};
+  const std::string_view value = command.substr(separator + 1);
+  return value.starts_with(std::to_string(request->client) + ".") ? value : std::string_view();
 }
 
 std::string_view legend(bool terms) {

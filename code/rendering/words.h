@@ -53,6 +53,10 @@ std::string deed(const TraceEvent& event, const trace::Flights& flights);
 /// What happened, as a sentence without a full stop: "S1 starts an election in term 2".
 std::string sentence(const TraceEvent& event, const trace::Flights& flights);
 
+/// The value that a simulated client writes in this request, such as "2.5" for the fifth write of
+/// client 2. It is empty for any other event.
+std::string_view generated_value(const TraceEvent& event);
+
 /// The notation, explained in a line or two; of a trace with terms or without.
 std::string_view legend(bool terms);
 

@@ -58,7 +58,8 @@ class Expander {
         add(lines.front());
         lines = lines.subspan(1);
       } else if (step < 0) {
-        fail(lines.front(), "this 'end' ends nothing", "it belongs behind the lines of a 'repeat'");
+        fail(lines.front(), "this 'end' has no matching 'repeat'",
+             "remove it, or add a 'repeat' above it");
       } else {
         lines = lines.subspan(write_block(lines));
       }
@@ -70,7 +71,7 @@ class Expander {
     const auto repeat = repeat_in(lines.front());
     const std::size_t end = end_of_block(lines);
     if (end == lines.size()) {
-      fail(lines.front(), "this 'repeat' has no 'end'", "let 'end' stand behind its last line");
+      fail(lines.front(), "this 'repeat' has no 'end'", "add 'end' after the last line to repeat");
     }
     if (!repeat || !result_.mistakes.empty() || !read(lines[end])) return lines.size();
     const auto inside = lines.subspan(1, end - 1);
@@ -109,9 +110,8 @@ class Expander {
 
   void add(const WrittenOutLine& line) {
     if (result_.lines.size() == most_lines) {
-      return fail(line, "this is too long for a scenario",
-                  "a scenario has at most 100,000 lines, repeated ones counted as often as they "
-                  "are repeated");
+      return fail(line, "the scenario is too long",
+                  "the limit is 100,000 lines, counting every iteration of a 'repeat'");
     }
     result_.lines.push_back(line);
   }

@@ -32,7 +32,7 @@ class ScenarioReader {
   std::expected<Scenario, std::vector<Diagnostic>> read(std::string_view text) {
     if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);
     if (text.size() > most_bytes) {
-      fail("this is too long for a scenario", "a scenario has at most one million bytes");
+      fail("the scenario is too long", "the limit is one million bytes");
       return std::unexpected(errors_);
     }
     WrittenOut all = written_out(text, context_.file);
@@ -98,14 +98,14 @@ class ScenarioReader {
     const std::string_view verb = verb_of(statement);
     if (!scenario_.statements.empty()) {
       fail(statement, fmt::format("'{}' comes too late", verb),
-           fmt::format("it must stand before the first action, which is in line {}",
+           fmt::format("move it before the first action, which is on line {}",
                        scenario_.statements.front().line));
       return;
     }
     std::size_t& said = said_in_line_[statement.action.index()];
     if (said != 0) {
-      fail(statement, fmt::format("'{}' was said before", verb),
-           fmt::format("in line {}; once is enough", said));
+      fail(statement, fmt::format("'{}' is already set", verb),
+           fmt::format("remove this line or line {}", said));
       return;
     }
     said = statement.line;
@@ -168,14 +168,14 @@ std::expected<std::optional<Statement>, Diagnostic> parse_statement(std::string_
   std::optional<Action> action = take_action(pieces);
   if (action && verb > 0 && !can_be_tried(*action)) {
     pieces.fail_at(pieces.token(verb),
-                   fmt::format("'{}' cannot be {}", pieces.token(verb).value,
-                               tolerant ? "tried" : "left to chance"),
-                   tolerant ? "leave 'try' out: it is for what a cluster may refuse"
-                            : "leave 'sometimes' out: it is for what happens to a cluster");
+                   fmt::format("'{}' cannot follow '{}'", pieces.token(verb).value,
+                               tolerant ? "try" : "sometimes"),
+                   tolerant ? "remove 'try'; it applies only to actions that can fail"
+                            : "remove 'sometimes'; it applies only to actions on the cluster");
   }
   if (action && !pieces.at_end()) {
     const std::string extra = pieces.text(pieces.place(), pieces.place() + 1);
-    pieces.fail(fmt::format("{} is too much here", in_quotes(extra)), pieces.form());
+    pieces.fail(fmt::format("unexpected {}", in_quotes(extra)), pieces.form());
   }
   if (pieces.failed()) return std::unexpected(pieces.error());
   return Statement{.line = context.line,

@@ -58,7 +58,7 @@ std::nullopt_t ScenarioLine::expected(std::string_view what, std::string hint) {
 
 std::nullopt_t ScenarioLine::unknown_word(std::string_view what,
                                           std::span<const std::string_view> words) {
-  return fail(fmt::format("{} is no {}", in_quotes(next().value), what),
+  return fail(fmt::format("{} is not a {}", in_quotes(next().value), what),
               suggestion(next().value, words));
 }
 
@@ -67,7 +67,7 @@ std::string ScenarioLine::suggestion(std::string_view word,
   constexpr std::size_t most_read = 12;
   const std::string choice =
       words.size() > most_read
-          ? fmt::format("{} has the {} words that fit here", context_.word_list, words.size())
+          ? fmt::format("{} lists the {} valid words", context_.word_list, words.size())
           : fmt::format("one of: {}", fmt::join(words, ", "));
   return advice(word, words, choice);
 }

@@ -47,7 +47,7 @@ std::optional<Action> read(ScenarioLine& line) {
   if (!id) return std::nullopt;
   if (!line.next_is_word() || line.next().value.find('=') != std::string::npos) {
     return line.expected("a key",
-                         "for example: read S1 x; 'expect read S1 x = 1' demands the answer");
+                         "for example: read S1 x; 'expect read S1 x = 1' checks the result");
   }
   action::ReadKey read{.server = *id, .key = line.take().value};
   read.policy = read_policy(line).value_or(ReadPolicy::verified);
@@ -58,7 +58,8 @@ std::optional<Action> transfer(ScenarioLine& line) {
   if (line.at_end() || !line.next_is_server()) return line.expected("FROM->TO", line.form());
   const auto ends = take_link(line);
   if (!ends) return std::nullopt;
-  if (!ends->from || !ends->to) return line.expected("who is to lead", "for example S1->S2");
+  if (!ends->from || !ends->to)
+    return line.expected("the server to transfer leadership to", "for example S1->S2");
   return action::Transfer{*ends->from, *ends->to};
 }
 
@@ -99,7 +100,7 @@ std::optional<Action> deliver_all(ScenarioLine& line) {
   const auto servers = take_servers(line);
   if (!servers) return std::nullopt;
   if (servers->size() < 2) {
-    return line.fail("among one server nothing is on its way", "for example: among S1 S2");
+    return line.fail("'among' needs at least two servers", "for example: among S1 S2");
   }
   return action::DeliverAll{*servers};
 }
@@ -136,8 +137,8 @@ std::optional<Action> run(ScenarioLine& line) {
     until.within = *limit;
   }
   if (about_the_run(until.condition)) {
-    return line.fail_at(line.token(first), "this does not come about by waiting",
-                        "say it with 'expect'");
+    return line.fail_at(line.token(first), "'run until' cannot wait for this condition",
+                        "check it with 'expect'");
   }
   return until;
 }
@@ -164,8 +165,8 @@ std::optional<Action> agree(ScenarioLine& line) {
 
 std::optional<Action> join(ScenarioLine& line) {
   if (line.next_stands_for_server()) {
-    return line.fail(fmt::format("{} is here already", in_quotes(line.next().value)),
-                     "a newcomer is named by its seat, for example S6");
+    return line.fail(fmt::format("{} refers to an existing server", in_quotes(line.next().value)),
+                     "give the new server's ID, for example S6");
   }
   const auto id = take_server(line, Newcomer::welcome);
   if (!id) return std::nullopt;
@@ -232,8 +233,8 @@ std::optional<Action> clients(ScenarioLine& line) {
   }
   if (workload.reads + workload.compare_and_sets + workload.additions > 1'000'000) {
     return line.fail(line.token(first).begin, line.token(line.size() - 1).end,
-                     "the shares of 'reads', 'cas' and 'add' are more than 100% together",
-                     "without a word 40% are reads; what is left are puts");
+                     "the shares of 'reads', 'cas' and 'add' add up to more than 100%",
+                     "'reads' defaults to 40%, and the remaining operations are puts");
   }
   return clients;
 }
@@ -249,7 +250,8 @@ std::optional<Action> stop(ScenarioLine& line) {
 // ---- names and blocks
 
 std::optional<Action> call(ScenarioLine& line) {
-  const auto hint = "a capital, then letters and digits, for example A or Old; then a server";
+  const auto hint =
+      "a name starts with a capital letter, followed by letters and digits: call Old leader";
   if (!line.next_is_word() || !can_be_called(line.next().value)) {
     return line.expected("a name", hint);
   }
@@ -261,15 +263,14 @@ std::optional<Action> call(ScenarioLine& line) {
 }
 
 std::optional<Action> repeat(ScenarioLine& line) {
-  const auto times = take_number(line, "how often", 1, 100'000);
+  const auto times = take_number(line, "a repeat count", 1, 100'000);
   if (!times) return std::nullopt;
   action::Repeat repeat{.times = *times};
   if (!line.take_word("as")) return repeat;
   const auto is_letter = [](char c) { return c >= 'a' && c <= 'z'; };
   if (!line.next_is_word() || !std::ranges::all_of(line.next().value, is_letter)) {
     return line.expected("the counter's name",
-                         "small letters, for example 'as round': the lines "
-                         "below say $round for the number of the round");
+                         "use lowercase letters; after 'as round', $round is the iteration number");
   }
   repeat.counter = line.take().value;
   return repeat;
@@ -290,17 +291,17 @@ std::optional<Action> telling(ScenarioLine& line, std::string_view verb) {
 
 std::optional<Action> of_verb(ScenarioLine& line, const ScenarioWord& word) {
   const std::string_view verb = word.name;
-  if (word.group == "The beginning") return take_beginning(line, verb);
+  if (word.group == "Setup") return take_beginning(line, verb);
   if (verb == "network") return take_network(line);
   if (verb == "disk") return take_disk(line);
-  if (word.group == "By hand") return by_hand(line, verb);
+  if (word.group == "Single steps") return by_hand(line, verb);
   if (verb == "run") return run(line);
   if (verb == "agree") return agree(line);
   if (verb == "call") return call(line);
   if (verb == "repeat") return repeat(line);
   if (verb == "end") return action::End{};
   if (word.group == "Faults") return take_fault(line, verb);
-  if (word.group == "Members") return membership(line, verb);
+  if (word.group == "Membership") return membership(line, verb);
   if (verb == "clients") return clients(line);
   if (verb == "stop") return stop(line);
   return telling(line, verb);
@@ -329,24 +330,24 @@ bool can_be_tried(const Action& action) {
 
 std::optional<Action> take_action(ScenarioLine& line) {
   if (!line.next_is_word()) {
-    return line.expected("a verb", "for example 'deliver'; 'help' lists them all");
+    return line.expected("a statement", "for example 'deliver'; 'help' lists them all");
   }
   const ScenarioWord* verb = find_scenario_verb(line.next().value);
-  if (line.next_is_word("try")) return line.fail("'try' is said twice", "once is enough");
+  if (line.next_is_word("try")) return line.fail("'try' appears twice", "remove one");
   if (line.next_is_word("sometimes")) {
-    return line.fail("'sometimes' stands at the beginning of a line, and once",
+    return line.fail("'sometimes' is allowed only at the start of a line",
                      "for example: sometimes 20% try crash any");
   }
   if (!verb) {
     if (const auto meant = meant_by(line.next().value); !meant.empty()) {
-      return line.fail(fmt::format("{} is no verb of a scenario", in_quotes(line.next().value)),
+      return line.fail(fmt::format("{} is not a scenario statement", in_quotes(line.next().value)),
                        std::string(meant));
     }
     std::vector<std::string_view> names;
     for (const ScenarioWord& word : scenario_verbs()) names.push_back(word.name);
     const auto& others = line.context().other_verbs;
     names.insert(names.end(), others.begin(), others.end());
-    return line.unknown_word("verb of a scenario", names);
+    return line.unknown_word("scenario statement", names);
   }
   line.verb_is_next();
   line.take();

@@ -147,16 +147,16 @@ std::optional<Condition::Of> fact_of(ScenarioLine& line) {
   if (!subject) return std::nullopt;
   line.split_at_equals();
   if (line.next_is_word("leader")) {
-    return line.fail("'leader' is no fact about a server",
+    return line.fail("'leader' is not a server property",
                      fmt::format("did you mean 'leader {0}', or 'role {0} = leader'?",
                                  line.token(line.place() - 1).value));
   }
   if (line.next_is_word("follower") || line.next_is_word("candidate")) {
-    return line.fail(fmt::format("'{}' is no fact about a server", line.next().value),
+    return line.fail(fmt::format("'{}' is not a server property", line.next().value),
                      fmt::format("did you mean 'role {} = {}'?", line.token(line.place() - 1).value,
                                  line.next().value));
   }
-  const auto which = take_one_of(line, server_facts, "fact about a server");
+  const auto which = take_one_of(line, server_facts, "server property");
   if (!which) return std::nullopt;
   show_form(line, server_facts[*which]);
   return fact(line, server_facts[*which], *subject);
@@ -181,14 +181,14 @@ std::optional<Condition::Of> stopped(ScenarioLine& line) {
   if (!server) return std::nullopt;
   condition::HasStopped stopped{.server = *server};
   if (line.at_end() || line.next_is_word("within")) return stopped;
-  stopped.why = take_text(line, "a part of what the server said");
+  stopped.why = take_text(line, "part of the server's error message");
   if (!stopped.why) return std::nullopt;
   return stopped;
 }
 
 std::optional<Condition::Of> same(ScenarioLine& line) {
   static constexpr std::array<std::string_view, 3> things{"stores", "logs", "terms"};
-  const auto which = take_one_of(line, things, "thing that can be the same");
+  const auto which = take_one_of(line, things, "property to compare");
   if (!which) return std::nullopt;
   if (*which == 0) return condition::SameStores{};
   if (*which == 1) return condition::SameLogs{};
@@ -202,7 +202,7 @@ std::optional<Condition::Of> committed(ScenarioLine& line) {
   if (!line.take_word("on")) return committed;
   if (line.next_is_server()) {
     return line.expected("a number of servers",
-                         "'S1 commit >= 3' asks one server; or for example: on 3");
+                         "for example: on 3; to check one server, use 'commit S1 >= 3'");
   }
   const auto count = take_number(line, "a number of servers", 1, ServerId::highest);
   if (!count) return std::nullopt;
@@ -237,16 +237,16 @@ std::optional<Condition::Of> messages(ScenarioLine& line) {
 // A caption that the text above has not got is a slip; of a line by itself it is not known.
 bool take_since(ScenarioLine& line, std::optional<std::string>& since) {
   if (!line.take_word("since")) return true;
-  const auto text = take_text(line, "that of a note above");
+  const auto text = take_text(line, "the text of an earlier note");
   if (!text) return false;
   since = *text;
   const auto& noted = line.context().noted;
   if (!noted || std::ranges::count(*noted, *text) > 0) return true;
   const std::vector<std::string_view> texts(noted->begin(), noted->end());
   const std::string_view nearest = nearest_word(*text, texts);
-  line.fail_at(line.token(line.place() - 1), "no note above has this text",
+  line.fail_at(line.token(line.place() - 1), "no earlier note has this text",
                nearest.empty()
-                   ? fmt::format("let 'note \"{}\"' stand where the count begins", *text)
+                   ? fmt::format("add 'note \"{}\"' where the count should begin", *text)
                    : fmt::format("did you mean \"{}\"?", nearest));
   return false;
 }
@@ -289,7 +289,7 @@ std::optional<Condition::Of> refused(ScenarioLine& line) {
     return condition::WasRefused{static_cast<Refusal>(found - reasons.begin())};
   }
   return line.fail(line.token(first).begin, line.token(line.size() - 1).end,
-                   fmt::format("{} is no reason to refuse", in_quotes(reason)),
+                   fmt::format("{} is not a rejection reason", in_quotes(reason)),
                    line.suggestion(reason, reasons));
 }
 
@@ -373,9 +373,11 @@ std::optional<Condition> take_condition(ScenarioLine& line, Purpose purpose) {
   line.split_at_equals();
   if (line.take_word("no")) {
     if (!line.take_word("leader"))
-      return line.expected("'leader'", "'no leader'; or 'not' and any condition");
+      return line.expected("'leader'",
+                           "write 'no leader', or use 'not' to negate any other condition");
     if (condition.negated)
-      return line.fail_at(line.token(line.place() - 2), "this is denied twice", "say 'leader'");
+      return line.fail_at(line.token(line.place() - 2), "'not no' is a double negative",
+                          "write 'leader'");
     show_form(line, "leader");
     auto of = leader(line);
     if (!of) return std::nullopt;
@@ -385,8 +387,8 @@ std::optional<Condition> take_condition(ScenarioLine& line, Purpose purpose) {
   if (!of) return std::nullopt;
   condition.of = std::move(*of);
   if (condition.negated && has_a_word_for_its_opposite(condition)) {
-    return line.fail("the opposite of this has a word of its own",
-                     "'safe' and 'violation', 'accepted' and 'refused'");
+    return line.fail("this condition cannot be negated with 'not'",
+                     "use its opposite: 'safe' or 'violation', 'accepted' or 'refused'");
   }
   return condition;
 }

@@ -22,7 +22,8 @@ std::vector<std::string_view> views_of(const std::vector<std::string>& names) {
 
 std::optional<Action> node_without(ScenarioLine& line, const std::string& name) {
   const std::vector<std::string> rules = rules_of(name);
-  const std::string hint = rules.empty() ? fmt::format("complete, it is 'node {}'", name) : "";
+  const std::string hint =
+      rules.empty() ? fmt::format("this node has no rules to disable; write 'node {}'", name) : "";
   std::vector<std::string> without;
   for (;;) {
     if (!line.next_is_word()) {
@@ -59,7 +60,7 @@ std::optional<std::uint32_t> ticks(ScenarioLine& line, VirtualTime time, std::si
   if (time.count() % 1000 == 0 && time.count() > 0) {
     return static_cast<std::uint32_t>(time.count() / 1000);
   }
-  return line.fail_at(line.token(place), "a server counts whole milliseconds, at least one",
+  return line.fail_at(line.token(place), "timeouts must be whole milliseconds, and at least 1ms",
                       "for example 150..300ms");
 }
 
@@ -170,7 +171,7 @@ std::optional<Action> liveness(ScenarioLine& line) {
   if (line.take_word("off")) return action::DemandLiveness{.demanded = {}};
   if (line.take_word("on")) return action::DemandLiveness{};
   if (line.at_end() || line.next().kind != ScenarioToken::Kind::text) {
-    return line.expected("'on', 'off' or a demand in quotes", line.form());
+    return line.expected("'on', 'off' or a liveness property in quotes", line.form());
   }
   action::DemandLiveness liveness{.demanded = {}};
   while (!line.at_end()) {

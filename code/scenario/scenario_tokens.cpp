@@ -41,12 +41,12 @@ std::optional<ScenarioTokens::Trouble> unreadable_byte(std::string_view line) {
     const std::size_t length = utf8_length(line.substr(i));
     const auto byte = static_cast<unsigned char>(line[i]);
     if (length == 0) {
-      return ScenarioTokens::Trouble{i, i + 1, "this is no text in UTF-8",
-                                     "save the file as UTF-8, or leave the byte out"};
+      return ScenarioTokens::Trouble{i, i + 1, "this is not valid UTF-8",
+                                     "save the file as UTF-8, or remove the byte"};
     }
     if ((byte < 0x20 && byte != '\t') || byte == 0x7f) {
       return ScenarioTokens::Trouble{i, i + 1, "there is a control character in this line",
-                                     "leave it out"};
+                                     "remove it"};
     }
     i += length;
   }
@@ -79,7 +79,8 @@ ScenarioTokens take_apart(std::string_view line) {
     } else if (line[at] == '"') {
       token = quoted_token(line, at);
       if (token.end == 0) {
-        result.trouble = {at, line.size(), "this text has no end", "close it with '\"'"};
+        result.trouble = {at, line.size(), "this string has no closing quote",
+                          "close it with '\"'"};
         return result;
       }
     } else {

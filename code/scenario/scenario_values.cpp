@@ -19,20 +19,18 @@ std::optional<ServerId> take_server(ScenarioLine& line, Newcomer newcomer) {
   const std::string& word = line.next().value;
   const auto id = server_named(word);
   if (!id && can_be_called(word)) {
-    return line.fail(fmt::format("nobody is called {} yet", in_quotes(word)),
-                     fmt::format("servers are called S1, S2 and so on, up to S64; 'call {} leader' "
-                                 "gives one a name",
-                                 word));
+    return line.fail(fmt::format("no server is named {}", in_quotes(word)),
+                     fmt::format("use S1 to S64, or define the name first: call {} leader", word));
   }
   if (!id) {
     const bool lower_case = word.size() > 1 && word[0] == 's' && server_named("S" + word.substr(1));
-    return line.fail(fmt::format("{} is no server", in_quotes(word)),
+    return line.fail(fmt::format("{} is not a server", in_quotes(word)),
                      lower_case ? fmt::format("did you mean 'S{}'?", word.substr(1))
-                                : "servers are called S1, S2 and so on, up to S64");
+                                : "servers are named S1, S2 and so on, up to S64");
   }
   if (newcomer == Newcomer::refused && !line.context().servers.contains(*id)) {
-    return line.fail(fmt::format("there is no {} here", word),
-                     fmt::format("the servers are {}; 'join {}' would bring it",
+    return line.fail(fmt::format("the cluster has no server {}", word),
+                     fmt::format("the servers are {}; use 'join {}' to start a new one",
                                  to_string(line.context().servers), word));
   }
   line.take();
@@ -49,7 +47,7 @@ std::optional<ServerSet> take_servers(ScenarioLine& line, Newcomer newcomer) {
     const std::string& word = line.token(place).value;
     const bool another = word == "any" || word == "follower";
     if (!another && std::ranges::count(words, word) > 0) {
-      return line.fail_at(line.token(place), word + " is named twice", "once is enough");
+      return line.fail_at(line.token(place), word + " is named twice", "remove one");
     }
     words.push_back(word);
     set.add(*id);
@@ -78,7 +76,7 @@ std::optional<std::uint64_t> take_number(ScenarioLine& line, std::string_view wh
 
 std::optional<VirtualTime> take_time(ScenarioLine& line, VirtualTime least) {
   const auto value = line.next_is_word() ? read_time(line.next().value) : std::nullopt;
-  const auto hint = "a time has a unit, us, ms or s, for example 200ms, and is at most one hour";
+  const auto hint = "give a unit (us, ms or s), for example 200ms; the maximum is one hour";
   if (!value) return line.expected("a time", hint);
   if (*value < least) {
     return line.fail(fmt::format("{} is too short", in_quotes(line.next().value)),
@@ -99,7 +97,7 @@ std::optional<TimeRange> take_time_range(ScenarioLine& line) {
   if (!min || !max) return line.expected("a time or a range of times", hint);
   if (*min > *max) {
     return line.fail(fmt::format("{} ends before it begins", in_quotes(word)),
-                     "the shorter time first");
+                     "put the shorter time first");
   }
   line.take();
   return TimeRange{*min, *max};
@@ -151,7 +149,7 @@ std::optional<Invariant> take_invariant(ScenarioLine& line) {
 }
 
 std::optional<LivenessDemand> take_liveness_demand(ScenarioLine& line) {
-  const auto which = take_name(line, views_of(liveness_demand_names()), "a liveness demand");
+  const auto which = take_name(line, views_of(liveness_demand_names()), "a liveness property");
   return which ? std::optional(static_cast<LivenessDemand>(*which)) : std::nullopt;
 }
 
@@ -164,7 +162,7 @@ std::optional<std::string> take_promise(ScenarioLine& line) {
 
 std::optional<std::string> take_text(ScenarioLine& line, const std::string& hint) {
   if (line.at_end() || line.next().kind != ScenarioToken::Kind::text) {
-    return line.expected("a text in quotes", hint);
+    return line.expected("a string in quotes", hint);
   }
   return line.take().value;
 }
@@ -192,7 +190,7 @@ std::optional<MessageFilter> take_filter(ScenarioLine& line) {
                                                                    "within"};
   if (line.next_is_word() && std::ranges::count(what_can_follow, line.next().value) == 0) {
     if (server_named(line.next().value)) {
-      return line.fail("a second server needs no blank before it", "for example S1->S2");
+      return line.fail("expected '->' between the two servers", "for example S1->S2");
     }
     const auto kind = take_one_of(line, message_names, "message");
     if (!kind) return std::nullopt;
@@ -215,12 +213,12 @@ std::optional<Ordinal> take_ordinal(ScenarioLine& line) {
   const Ordinal which{static_cast<std::uint32_t>(*place)};
   if (word != ordinal_text(which)) {
     if (word.substr(digits.size()) == "%") {
-      return line.fail(fmt::format("{} is no ordinal", in_quotes(word)),
-                       fmt::format("by chance: 'network loss {0}' for all that will be sent, "
+      return line.fail(fmt::format("{} is not an ordinal", in_quotes(word)),
+                       fmt::format("for a probability, use 'network loss {0}' for all messages or "
                                    "'sometimes {0} ...' for one statement",
                                    word));
     }
-    return line.fail(fmt::format("{} is no ordinal", in_quotes(word)),
+    return line.fail(fmt::format("{} is not an ordinal", in_quotes(word)),
                      fmt::format("did you mean '{}'?", ordinal_text(which)));
   }
   line.take();
@@ -267,7 +265,7 @@ static std::optional<LogPosition> take_position_after(ScenarioLine& line, std::s
     }
   }
   return line.expected(
-      "a place in the log",
+      "a log position",
       fmt::format("{0}INDEX@TERM, for example {0}3@2: the entry at index 3, of term 2", mark));
 }
 
@@ -277,7 +275,7 @@ std::optional<LogPosition> take_position(ScenarioLine& line) {
 
 std::optional<Configuration> take_members(ScenarioLine& line) {
   const auto hint =
-      "for example {S1 S2 S3}; with a learner {S1 S2 S3 + S4}; while two configurations decide "
+      "for example {S1 S2 S3}; with a learner {S1 S2 S3 + S4}; a joint configuration "
       "{S1 S2 S4 | S1 S2 S3}";
   if (!line.take_sign("{")) return line.expected("'{'", hint);
   Configuration members;

@@ -196,6 +196,24 @@ TEST(terminal, the_legend_explains_entries_and_indexes_with_examples_from_the_ru
   }
 }
 
+Trace request_of_client_2(const std::string& command) {
+  samples::TraceWriter w({.servers = ServerSet::first(3)});
+  w.event(std::nullopt, trace::Invoked{.client = 2, .operation = 1, .command = command});
+  w.event(samples::S1, trace::Appended{LogIndex{1}, {samples::entry(1, command.c_str())}});
+  return w.take();
+}
+
+TEST(terminal, the_legend_explains_the_values_of_simulated_clients) {
+  for (const char* command : {"x=2.15", "cas x nothing 2.15"}) {
+    const Trace trace = request_of_client_2(command);
+    EXPECT_THAT(legend_of(trace), HasSubstr("value 2.15 = client 2's write number 15"));
+    EXPECT_THAT(transcript(trace), HasSubstr("Clients write unique values"));
+  }
+  const Trace decimal = request_of_client_2("x=3.14");
+  EXPECT_THAT(legend_of(decimal), Not(HasSubstr("write number")));
+  EXPECT_THAT(transcript(decimal), Not(HasSubstr("Clients write unique values")));
+}
+
 // The plain Raft backs up one entry at a time, and its rejections carry no hint.
 TEST(words, a_rejection_mentions_a_hint_only_if_it_has_one) {
   const auto text = [](LogPosition hint) {

@@ -88,7 +88,7 @@ TEST(Casting, ANameMustBeGivenFirst) {
   const Diagnostic error = mistake_in("servers 3\ncrash Old\ncall Old leader\n");
   EXPECT_EQ(error.line, 2u);
   EXPECT_EQ(error.column, 7u);
-  EXPECT_THAT(error.message, HasSubstr("nobody is called 'Old' yet"));
+  EXPECT_THAT(error.message, HasSubstr("no server is named 'Old'"));
   for (const char* text : {"call S1 leader", "call a leader", "call leader S1", "call A",
                            "call AppendEntries S1", "join leader", "call A-1 S1"}) {
     EXPECT_NE(mistake_in("servers 3\n" + std::string(text) + "\n").message, "") << text;

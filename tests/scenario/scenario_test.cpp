@@ -211,11 +211,11 @@ TEST(ScenarioVerb, WhatAClusterMayRefuseCanBeTried) {
 TEST(ScenarioVerb, WhatBuildsTellsOrExpectsCannotBeTried) {
   for (const char* line : {"try servers 3", "try seed 4", "try note \"x\"", "try expect leader"}) {
     const Mistake found = mistake(line);
-    EXPECT_THAT(found.message, HasSubstr("cannot be tried")) << line;
+    EXPECT_THAT(found.message, HasSubstr("cannot follow 'try'")) << line;
     EXPECT_EQ(found.column, 5u);
   }
-  EXPECT_EQ(mistake("try try heal").message, "'try' is said twice");
-  EXPECT_EQ(mistake("try").message, "a verb is missing here");
+  EXPECT_EQ(mistake("try try heal").message, "'try' appears twice");
+  EXPECT_EQ(mistake("try").message, "a statement is missing here");
   EXPECT_EQ(mistake("try crahs S1").hint, "did you mean 'crash'?");
 }
 
@@ -248,8 +248,8 @@ TEST(ScenarioVerb, ARunUntilOffersOnlyWhatCanBeWaitedFor) {
   EXPECT_THAT(mistake("run until").hint, AllOf(HasSubstr("quiet"), Not(HasSubstr("violation"))));
   EXPECT_THAT(mistake("expect").hint, AllOf(HasSubstr("quiet"), HasSubstr("violation")));
   EXPECT_EQ(mistake("run until linearizable within 2s").message,
-            "this does not come about by waiting");
-  EXPECT_EQ(mistake("run until safe").message, "this does not come about by waiting");
+            "'run until' cannot wait for this condition");
+  EXPECT_EQ(mistake("run until safe").message, "'run until' cannot wait for this condition");
 }
 
 TEST(ScenarioVerb, TheSharesOfTheClientsOperationsFitTogether) {
@@ -440,15 +440,16 @@ TEST(ScenarioMistake, IsShownWithItsLineACaretAndWhatWouldBeRight) {
   const auto found = mistakes("servers 3\n  delivr S1->S2\n");
   ASSERT_EQ(found.size(), 1u);
   EXPECT_EQ(found[0].text(),
-            "test.raft:2:3: 'delivr' is no verb of a scenario\n"
+            "test.raft:2:3: 'delivr' is not a scenario statement\n"
             "    2 |   delivr S1->S2\n"
             "      |   ^^^^^^\n"
             "  did you mean 'deliver'?");
 }
 
 TEST(ScenarioMistake, IsToWaitForWhatDoesNotComeAboutByWaiting) {
-  EXPECT_EQ(mistake("run until linearizable").message, "this does not come about by waiting");
-  EXPECT_EQ(mistake("run until safe").message, "this does not come about by waiting");
+  EXPECT_EQ(mistake("run until linearizable").message,
+            "'run until' cannot wait for this condition");
+  EXPECT_EQ(mistake("run until safe").message, "'run until' cannot wait for this condition");
 }
 
 TEST(ScenarioMistake, IsASearchWithoutANumberOfSteps) {
@@ -462,8 +463,8 @@ TEST(ScenarioMistake, NamesTheNearestWord) {
   EXPECT_EQ(mistake("dleiver").hint, "did you mean 'deliver'?");
   EXPECT_EQ(mistake("Deliver").hint, "did you mean 'deliver'?");
   EXPECT_EQ(mistake("deliver Heartbeats").hint,
-            "docs/scenario-language.md has the 13 words that fit here");
-  EXPECT_EQ(mistake("flurb").hint, "docs/scenario-language.md has the 48 words that fit here");
+            "docs/scenario-language.md lists the 13 valid words");
+  EXPECT_EQ(mistake("flurb").hint, "docs/scenario-language.md lists the 48 valid words");
   EXPECT_EQ(mistake("deliver appendentries").hint, "did you mean 'AppendEntries'?");
   EXPECT_EQ(mistake("node safty").hint, "did you mean 'safety'?");
   EXPECT_EQ(mistake("node safety without Durabilty").hint, "did you mean 'Durability'?");
@@ -491,13 +492,13 @@ TEST(ScenarioMistake, AnUnknownServerIsRefused) {
   const auto found = mistakes("servers 3\ncrash S4\n");
   ASSERT_EQ(found.size(), 1u);
   EXPECT_EQ(found[0].column, 7u);
-  EXPECT_EQ(found[0].message, "there is no S4 here");
+  EXPECT_EQ(found[0].message, "the cluster has no server S4");
   EXPECT_TRUE(mistakes("servers 3\njoin S4\ncrash S4\n").empty());
   EXPECT_TRUE(mistakes("servers 3\nadd S4\ncrash S4\n").empty());
   EXPECT_TRUE(mistakes("servers 3\nvoters S4 S5\ncrash S5\n").empty());
   EXPECT_TRUE(mistakes("servers 3\nnode compaction\ncrash S3\njoin S3\n").empty());
-  EXPECT_EQ(mistake("crash S65").message, "'S65' is no server");
-  EXPECT_EQ(mistake("crash S0").message, "'S0' is no server");
+  EXPECT_EQ(mistake("crash S65").message, "'S65' is not a server");
+  EXPECT_EQ(mistake("crash S0").message, "'S0' is not a server");
 }
 
 TEST(ScenarioMistake, AbsurdNumbersAreRefused) {

@@ -75,7 +75,7 @@ TEST(Sent, ANoteThatIsNotThereIsAMistake) {
   EXPECT_EQ(typed.column, 19u);
   EXPECT_EQ(typed.hint, "did you mean \"quiet\"?");
   EXPECT_THAT(mistake_in("expect sent since \"later\"\nnote \"later\"\n").message,
-              HasSubstr("no note above"));
+              HasSubstr("no earlier note"));
   Stage stage({.node = *find_node_type("raft")});
   Director director;
   const auto line = parse_statement("expect sent since \"never\"", {});
