@@ -56,14 +56,14 @@ class Campaign(unittest.TestCase):
         missing = ("--without", "ElectionRestriction")
         done = self.raft("campaign", *missing, "--json", "r.json", "--keep", "kept")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("Leader Completeness is broken", done.stdout)
+        self.assertIn("Leader Completeness is violated", done.stdout)
         failure = self.json("r.json")["failures"][0]
         file = os.path.join("kept", f"campaign-{failure['seed']}.raft")
         self.assertEqual(failure["file"], file)
         self.assertIn(f"raft run {file} --node raft --without ElectionRestriction", done.stdout)
         again = self.raft("run", file, *missing, "--quiet")
         self.assertEqual(again.returncode, 1)
-        self.assertIn("Leader Completeness is broken", again.stdout)
+        self.assertIn("Leader Completeness is violated", again.stdout)
         self.assertEqual(self.raft("run", file, "--quiet").returncode, 0)
 
     def test_a_known_bug_is_found(self):

@@ -113,7 +113,7 @@ class Program(unittest.TestCase):
         self.assertEqual(self.raft("run", "kill.raft").returncode, 0)
         done = self.raft("run", "kill.raft", "-q", "--without", "ElectionRestriction")
         self.assertEqual(done.returncode, 1)
-        for part in ("Leader Completeness is broken", "The property:", "Shortest failing scenario",
+        for part in ("Leader Completeness is violated", "The property:", "Shortest failing scenario",
                      "raft run kill.raft --node safety --without ElectionRestriction"):
             self.assertIn(part, done.stdout)
 
@@ -751,7 +751,7 @@ class Program(unittest.TestCase):
         self.assertEqual(self.raft("run", scenario, "-q").returncode, 0)
         bad = self.raft("run", scenario, "-q", "--bug", "vote-not-saved")
         self.assertEqual(bad.returncode, 1)
-        self.assertIn("Vote Stability is broken", bad.stdout)
+        self.assertIn("Vote Stability is violated", bad.stdout)
         self.assertIn("node raft  # with the bug vote-not-saved", bad.stdout)
         command = [line for line in bad.stdout.splitlines() if line.startswith("  raft run")][0]
         self.assertTrue(command.endswith("--bug vote-not-saved"), command)
@@ -829,7 +829,7 @@ class Program(unittest.TestCase):
                          "--entries", "0", "--crashes", "1", "-o", "found.raft",
                          "--trace", "found.svg")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("Vote Stability is broken", done.stdout)
+        self.assertIn("Vote Stability is violated", done.stdout)
         self.assertIn("Broken after 4 moves; no way is shorter.", done.stdout)
         self.assertIn("raft run found.raft", done.stdout)
         self.assertEqual(self.raft("run", "found.raft").returncode, 0)
@@ -862,7 +862,7 @@ class Program(unittest.TestCase):
     def test_the_explorer_goes_on_until_the_invariant_that_was_asked_for(self):
         done = self.raft(*self.FORGETFUL, "--until", "Election Safety")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("Election Safety is broken", done.stdout)
+        self.assertIn("Election Safety is violated", done.stdout)
         self.assertIn("Broken after 7 moves; no way is shorter.", done.stdout)
 
     def test_a_bug_that_the_explorer_finds_is_named_in_the_scenario_and_the_command(self):
