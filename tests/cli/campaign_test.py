@@ -41,10 +41,22 @@ class Campaign(unittest.TestCase):
         done = self.raft("campaign", "--seeds", "40", "--jobs", "2")
         self.assertEqual((done.returncode, done.stderr), (0, ""))
         for words in ("40 of 40 seeds", "raft, seeds 1 to 40", "crash of the leader", "unavailable",
-                      "No seed has failed."):
+                      "All seeds passed."):
             self.assertIn(words, done.stdout)
         self.assertLessEqual(max(map(len, done.stdout.splitlines())), 80)
         self.assertEqual(os.listdir(self.folder), [])
+
+    def test_the_plain_raft_passes_unless_a_rule_is_disabled(self):
+        for node in ("plain-safety", "plain-membership"):
+            done = self.raft("campaign", "--node", node, "--seeds", "10")
+            self.assertEqual((done.returncode, done.stderr), (0, ""), node)
+        missing = ("--node", "plain-safety", "--without", "election-restriction")
+        done = self.raft("campaign", *missing)
+        self.assertEqual(done.returncode, 1)
+        (file,) = os.listdir(self.folder)
+        self.assertIn(" ".join(("raft run", file, *missing)), done.stdout)
+        self.assertEqual(self.raft("run", file, *missing, "--quiet").returncode, 1)
+        self.assertEqual(self.raft("run", file, "--quiet").returncode, 0)
 
     def test_the_numbers_do_not_depend_on_the_threads(self):
         self.raft("campaign", "--seeds", "30", "--jobs", "1", "--json", "one.json")
@@ -74,7 +86,7 @@ class Campaign(unittest.TestCase):
     def test_a_failure_without_a_broken_invariant_is_told_as_what_it_is(self):
         done = self.raft("campaign", "--bug", "refuses-equal-logs", "--seeds", "1")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("Seed 1 has failed.\n\n  expected: leader; found: ", done.stdout)
+        self.assertIn("Seed 1 failed.\n\n  expected: leader; found: ", done.stdout)
         self.assertIn("\nTo see it again:\n  raft run campaign-1.raft --bug refuses-equal-logs\n",
                       done.stdout)
         self.assertNotIn("The property:", done.stdout)
@@ -87,13 +99,13 @@ class Campaign(unittest.TestCase):
         for keep in ("file", "file/kept"):
             done = self.raft("campaign", "--seeds", "1", "--keep", keep)
             self.assertEqual((done.returncode, done.stdout), (2, ""))
-            self.assertIn(f"raft: cannot make the folder '{keep}': ", done.stderr)
+            self.assertIn(f"raft: cannot create the directory '{keep}': ", done.stderr)
         self.assertEqual(os.listdir(self.folder), ["file"])
 
     def test_what_cannot_be_written_is_told_under_the_table(self):
         done = self.raft("campaign", "--seeds", "1", "--json", "no/report.json")
         self.assertEqual(done.returncode, 2)
-        self.assertIn("No seed has failed.", done.stdout)
+        self.assertIn("All seeds passed.", done.stdout)
         self.assertEqual(done.stderr,
                          "raft: cannot write 'no/report.json': No such file or directory\n")
         os.makedirs(os.path.join(self.folder, "kept", "campaign-2.raft"))
@@ -105,11 +117,12 @@ class Campaign(unittest.TestCase):
                          "raft: cannot write 'kept/campaign-2.raft': Is a directory\n")
 
     def test_bad_input_is_refused_in_a_sentence(self):
-        for arguments, because in ((["--node", "election"], "commits nothing"),
+        for arguments, because in ((["--node", "election"], "does not commit entries"),
+                                   (["--node", "plain-election"], "from plain-replication, "),
                                    (["--node", "raf"], "there is no node 'raf'"),
                                    (["--without", "Elections"], "ElectionRestriction"),
                                    (["--seeds", "0"], "--seeds"),
-                                   (["--jobs", "many"], "whole number")):
+                                   (["--jobs", "many"], "not an integer")):
             done = self.raft("campaign", *arguments)
             self.assertEqual((done.returncode, done.stdout), (2, ""), arguments)
             self.assertIn(because, done.stderr)
@@ -122,8 +135,8 @@ class Campaign(unittest.TestCase):
         process.send_signal(signal.SIGINT)
         out, _ = process.communicate(timeout=60)
         self.assertEqual(process.returncode, 130)
-        self.assertIn("What happened", out)
-        self.assertRegex(out, r"Interrupted: \d+ of 1000000 seeds")
+        self.assertIn("Totals", out)
+        self.assertRegex(out, r"Interrupted after \d+ of 1000000 seeds")
 
     def test_an_interrupt_that_is_ignored_ends_nothing(self):
         ignored = ["sh", "-c", 'trap "" INT; exec "$@"', "sh", RAFT, "campaign", "--seeds", "5"]
@@ -134,7 +147,7 @@ class Campaign(unittest.TestCase):
         out, _ = process.communicate(timeout=60)
         self.assertEqual(process.returncode, 0)
         self.assertIn(" of 5 seeds, ", begun)
-        self.assertIn("No seed has failed.", out)
+        self.assertIn("All seeds passed.", out)
 
     def test_a_person_sees_a_bar(self):
         master, slave = pty.openpty()

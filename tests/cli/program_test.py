@@ -149,7 +149,7 @@ class Program(unittest.TestCase):
         done = self.raft("run", "--seeds", "40", name)
         self.assertEqual(done.returncode, 1)
         self.assertRegex(done.stdout, rf"^FAILED  cruel.raft  \d+ of 40 seeds passed; "
-                                      rf"the first that fails is {seed}\n")
+                                      rf"the first failing seed is {seed}\n")
         self.assertIn(f"\nTo see it: raft run cruel.raft --seed {seed}\n", done.stdout)
         self.assertIn("expected: leader S1", done.stdout)
         later = self.raft("run", "--seeds", "40", "--seed", str(seed + 1), name)
@@ -160,7 +160,7 @@ class Program(unittest.TestCase):
         self.assertEqual((done.returncode, done.stdout), (0, "ok      good.raft  5 seeds passed\n"))
         done = self.raft("run", "--seeds", "3", "good.raft", self.write("bad.raft", UNMET))
         self.assertEqual(done.returncode, 1)
-        self.assertIn("0 of 3 seeds passed; the first that fails is 1", done.stdout)
+        self.assertIn("0 of 3 seeds passed; the first failing seed is 1", done.stdout)
         self.assertIn("2 scenarios: 1 ok, 1 failed", done.stdout)
 
     def test_seeds_with_which_an_invariant_breaks_are_explained(self):
@@ -174,7 +174,7 @@ class Program(unittest.TestCase):
         for words in (["--table"], ["--trace", "x.svg"]):
             done = self.raft("run", "--seeds", "2", *words, name)
             self.assertEqual(done.returncode, 2, words)
-            self.assertIn("with --seeds only verdicts are told", done.stderr)
+            self.assertIn("--seeds prints only verdicts", done.stderr)
         self.assertEqual(self.raft("run", "--seeds", "0", name).returncode, 2)
 
     def test_an_interrupt_ends_the_seeds_with_what_was_found(self):
@@ -186,11 +186,11 @@ class Program(unittest.TestCase):
         os.close(follower)
         said = self.read_until(leader, b" seeds, 0 failed")
         running.send_signal(signal.SIGINT)
-        said += self.read_until(leader, b"none has failed.")
+        said += self.read_until(leader, b"None failed.")
         self.assertEqual(running.wait(timeout=60), 130)
         os.close(leader)
-        self.assertRegex(said, r"\r\x1b\[KInterrupted: \d+ of 1000000 seeds of long.raft, and none "
-                               r"has failed\.")
+        self.assertRegex(said, r"\r\x1b\[KInterrupted after \d+ of 1000000 seeds of long.raft\. "
+                               r"None failed\.")
 
     def test_where_all_are_well_the_summary_says_so(self):
         done = self.raft("run", self.write("a.raft", GOOD), self.write("b.raft", GOOD))
@@ -227,19 +227,19 @@ class Program(unittest.TestCase):
         self.write("good.raft", GOOD)
         self.refused("rnu", because="did you mean 'run'?")
         self.refused("frobnicate", because="choose from demo, run, shell, matrix, campaign, bugs,")
-        self.refused("--frobnicate", because="'raft --help' says what there is")
+        self.refused("--frobnicate", because="Run 'raft --help' for usage")
         self.refused("run", because="FILE is required")
         self.refused("run", "good.raft", "--sed", "1", because="--sed")
-        self.refused("run", "good.raft", "--seed", "-1", because="no whole number")
-        self.refused("run", "good.raft", "--seed", "12x", because="'12x' is no whole number")
-        self.refused("run", "good.raft", "--seed", "99999999999999999999", because="whole number")
+        self.refused("run", "good.raft", "--seed", "-1", because="not an integer")
+        self.refused("run", "good.raft", "--seed", "12x", because="'12x' is not an integer")
+        self.refused("run", "good.raft", "--seed", "99999999999999999999", because="an integer")
         self.refused("run", "good.raft", "--node", "paxos", because="choose from")
         self.refused("run", "good.raft", "--without", "Luck", because="choose from")
         self.refused("run", "good.raft", "--without", "ElectionRestricton",
                      because="did you mean 'ElectionRestriction'?")
         self.refused("run", "good.raft", "--node", "elction", because="did you mean 'election'?")
         self.refused("run", "good.raft", "--trace", "x.png", because=".html, .svg, .jsonl or .txt")
-        self.refused("run", "good.raft", "--table", "--quiet", because="one of the ways")
+        self.refused("run", "good.raft", "--table", "--quiet", because="only one of")
         self.refused("run", "good.raft", "good.raft", "--trace", "x.svg", because="one file")
         self.refused("trace", "good.raft", "--to", "html5", because="choose from terminal")
         self.refused("demo", "13", because="choose from")
@@ -251,7 +251,7 @@ class Program(unittest.TestCase):
     def test_missing_files_are_named(self):
         self.refused("run", "none.raft", because="'none.raft': No such file")
         self.refused("trace", "none.jsonl", "--to", "svg", because="'none.jsonl': No such file")
-        self.refused("matrix", because="raft matrix FOLDER")
+        self.refused("matrix", because="raft matrix DIRECTORY")
         self.refused("run", ".", because="no scenarios")
 
     def test_a_log_that_cannot_be_used_is_refused_and_left_as_it_is(self):
@@ -300,7 +300,7 @@ class Program(unittest.TestCase):
     def test_commands_to_type_are_said_as_they_were_typed(self):
         learn = {"RAFT_PROGRAM_NAME": "./learn"}
         said = self.raft("--help", env=learn).stdout
-        names = re.findall(r"^  ([a-z]+) {2,}", said.partition("Subcommands:")[2], re.M)
+        names = re.findall(r"^  ([a-z]+) {2,}", said.partition("Commands:")[2], re.M)
         self.assertIn("explore", names)
         said += "".join(self.raft(name, "--help", env=learn).stdout for name in names)
         said += self.raft("nodes", env=learn).stdout + self.raft("bugs", env=learn).stdout
@@ -311,7 +311,7 @@ class Program(unittest.TestCase):
         said += self.raft("run", "kill.raft", "--without", "ElectionRestriction", env=learn).stdout
         self.assertNotRegex(said, r"\braft (%s)\b" % "|".join(names + ["COMMAND"]))
         self.assertIn("\n  ./learn run kill.raft --node safety --without", said)
-        self.assertIn("saved: ./learn run x.raft", said)
+        self.assertIn("to replay it: ./learn run x.raft", said)
 
     def test_a_bad_scenario_is_refused_with_its_place(self):
         self.write("bad.raft", "servers 3\ntimeout S1\ndelivr S1->S2\ncrash Q\n")
@@ -362,7 +362,7 @@ class Program(unittest.TestCase):
         short = self.raft("run", "long.raft").stdout
         whole = self.raft("run", "long.raft", "--table").stdout
         self.assertLess(short.count("\n"), 100)
-        self.assertIn(f"--table all {whole.count(chr(10)) - 1} lines", short)
+        self.assertIn(f"--table for all {whole.count(chr(10)) - 1} lines", short)
 
     def test_the_same_style_may_be_asked_for_twice(self):
         done = self.raft("run", self.write("good.raft", GOOD), "-q", "--quiet")
@@ -442,8 +442,8 @@ class Program(unittest.TestCase):
     def test_of_a_long_run_the_milestones_are_drawn_and_that_is_said(self):
         self.write("long.raft", "run 20s\n")
         done = self.raft("run", "long.raft", "-q", "--trace", "long.svg")
-        self.assertRegex(done.stdout, r"^long\.svg \(the milestones of \d{4} events; a \.html file "
-                                      r"has them all\)\n")
+        self.assertRegex(done.stdout, r"^long\.svg \(milestones only; use \.html to get all "
+                                      r"\d{4} events\)\n")
         self.raft("run", "long.raft", "-q", "--trace", "long.jsonl")
         self.raft("trace", "long.jsonl", "--to", "svg", "-o", "whole.svg")
         self.assertLess(len(self.read("long.svg")), len(self.read("whole.svg")))
@@ -576,8 +576,9 @@ class Program(unittest.TestCase):
         done = self.raft("check", "-", "--model", "register",
                          typed=put % (1, 0, 5) + put % (2, 10, 15) + get % "1")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("The fewest operations that cannot be explained:\n", done.stdout)
-        self.assertIn("After those the value is 2. What would have to come next:\n", done.stdout)
+        self.assertIn("A minimal set of operations with no valid order:\n", done.stdout)
+        self.assertIn("After the ordered operations, the value is 2. No operation can come next:\n",
+                      done.stdout)
         self.assertIn("put 2 -> ok", done.stdout)
         self.assertIn("client 2 read 1 at 20..30, but the value was 2 already: client 1 put 2 at "
                       "10..15.", " ".join(done.stdout.split()))
@@ -585,7 +586,7 @@ class Program(unittest.TestCase):
     def test_a_first_read_of_what_nobody_wrote_has_nothing_before_it(self):
         done = self.raft("check", "-", typed=self.GET % "1")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("What would have to come first:\n  1: client 2 read x=1", done.stdout)
+        self.assertIn("No operation can come first:\n  1: client 2 read x=1", done.stdout)
 
     def test_a_picture_that_cannot_be_written_is_refused(self):
         done = self.raft("check", "-", "--svg", "no/folder/why.svg", typed=self.GET % "1")
@@ -597,17 +598,18 @@ class Program(unittest.TestCase):
         done = self.raft("check", history, "--limit", "1")
         self.assertEqual(done.returncode, 3)
         self.assertIn("UNKNOWN", done.stdout)
-        self.assertIn("  key x: 2 operations, up to 1 at once, 0 of unknown outcome\n", done.stdout)
-        self.assertIn("What helps: --limit 10, which takes more time and memory;", done.stdout)
+        self.assertIn("  key x: 2 operations, up to 1 concurrent, 0 with an unknown outcome\n",
+                      done.stdout)
+        self.assertIn("Try --limit 10, which needs more time and memory.", done.stdout)
 
     def test_a_client_that_calls_twice_at_once_is_named_and_judged_all_the_same(self):
         history = self.write("h.jsonl", self.PUT % ("1", 0, 15) + "\n" + self.PUT % ("2", 10, 20))
         done = self.raft("check", history)
         self.assertEqual(done.returncode, 0)
         self.assertTrue(done.stdout.startswith("linearizable"))
-        self.assertEqual(done.stderr, f"raft: warning: {history}: client 1 calls on line 3 before "
-                         "its operation on line 1 has returned; one client does one thing at a "
-                         "time, so the recorder may be wrong\n")
+        self.assertEqual(done.stderr, f"raft: warning: {history}: client 1 starts an operation on "
+                         "line 3 before the one on line 1 has returned; a client runs one "
+                         "operation at a time, so check the recorder\n")
 
     UNDECIDED = ("servers 3\nclients 2 think 20..40ms\nrun until leader within 1s\nrun 400ms\n"
                  "expect linearizable within 1 steps\n")
@@ -629,9 +631,9 @@ class Program(unittest.TestCase):
 
     def test_a_bad_history_is_refused_with_its_line(self):
         self.refused("check", "-", typed=self.PUT % ("1", 0, 5) + "?\n",
-                     because="(standard input):2: this is no JSON object")
+                     because="(standard input):2: this line is not a JSON object")
         self.refused("check", self.write("bad.jsonl", self.PUT % ("1", 0, 5) + "?\n"),
-                     because="bad.jsonl:2: this is no JSON object")
+                     because="bad.jsonl:2: this line is not a JSON object")
         self.refused("check", "-", "--model", "register", typed='{"client":1,"op":"add"}',
                      because="a register has no 'add'")
         self.refused("check", "missing.jsonl", because="missing.jsonl")
@@ -643,7 +645,7 @@ class Program(unittest.TestCase):
         self.raft("trace", "run.jsonl", "--to", "history", "-o", "history.jsonl")
         done = self.raft("check", "history.jsonl")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("of unknown outcome", done.stdout)
+        self.assertIn("with an unknown outcome", done.stdout)
 
     # ---- the shell
 
@@ -722,11 +724,12 @@ class Program(unittest.TestCase):
 
     def test_each_level_has_help_with_examples(self):
         for command in ([], ["run"], ["trace"], ["check"], ["demo"], ["shell"], ["matrix"],
-                        ["campaign"]):
+                        ["campaign"], ["bugs"], ["explore"], ["judge"], ["nodes"], ["wal"],
+                        ["wal", "dump"], ["wal", "verify"]):
             done = self.raft(*command, "--help")
             self.assertEqual((done.returncode, done.stderr), (0, ""))
             self.assertIn("raft " + (command[0] if command else "demo"), done.stdout)
-            self.assertLessEqual(max(map(len, done.stdout.splitlines())), 100)
+            self.assertLessEqual(max(map(len, done.stdout.splitlines())), 80, command)
         self.assertRegex(self.raft("--version").stdout, r"^raft \d+\.\d+")
 
     def test_bugs_lists_the_known_bugs_and_tells_all_of_one(self):
@@ -771,8 +774,8 @@ class Program(unittest.TestCase):
         self.write("good.raft", GOOD)
         for others, words in (
                 (["--bug", "comits-alone"], "did you mean 'commits-alone'?"),
-                (["--bug", "commits-alone", "--without", "Durability"], "do not go together"),
-                (["--bug", "commits-alone", "--node", "safety"], "do not go together")):
+                (["--bug", "commits-alone", "--without", "Durability"], "cannot be combined"),
+                (["--bug", "commits-alone", "--node", "safety"], "cannot be combined")):
             for command in (["run", "good.raft"], ["shell"]):
                 wrong = self.raft(*command, *others)
                 self.assertEqual(wrong.returncode, 2)
@@ -789,6 +792,14 @@ class Program(unittest.TestCase):
             shown = self.raft("nodes", env={"COLUMNS": str(columns)}).stdout
             self.assertLessEqual(max(map(len, shown.splitlines())), columns)
 
+    def test_the_plain_nodes_are_listed_first_with_their_source(self):
+        listed = self.raft("nodes").stdout
+        sources = re.findall(r"^plain-\w+\n  source  (.*)\n  rules   \w+-", listed, re.M)
+        self.assertEqual(len(sources), 4)
+        for source in sources:
+            self.assertTrue(os.path.exists(os.path.join(SOURCE, source)), source)
+        self.assertLess(listed.index("\nplain-membership\n"), listed.index("\n  parts"))
+
     def test_help_explains_every_sign_of_the_table(self):
         told = self.raft("run", "--help").stdout
         scenario = os.path.join(SOURCE, "diagrams/06-cluster/whole-cluster.raft")
@@ -801,8 +812,27 @@ class Program(unittest.TestCase):
     def test_the_matrix_has_a_kill_for_every_rule(self):
         done = self.raft("matrix", os.path.join(SOURCE, "diagrams"), env={"COLUMNS": "100"})
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        self.assertIn("no rule can be left out", done.stdout)
+        self.assertIn("every rule is needed", done.stdout)
         self.assertLessEqual(max(map(len, done.stdout.splitlines())), 100)
+
+    def test_the_matrix_has_a_separate_table_for_the_plain_raft(self):
+        plain = self.write("plain.raft", KILL.replace("node safety", "node plain-safety"))
+        shown = self.raft("matrix", self.write("kill.raft", KILL), plain).stdout
+        first, second = shown.split("Node raft\n")
+        self.assertTrue(first.startswith("Node plain-safety\n"), first)
+        self.assertRegex(first, r"\nelection-restriction +LC\n")
+        self.assertRegex(second, r"\nElectionRestriction +LC\n")
+        self.assertNotIn("ElectionRestriction", first)
+
+    def test_the_matrix_counts_a_scenario_that_disables_a_rule_itself(self):
+        good = self.write("good.raft", GOOD.replace("node raft", "node plain-safety"))
+        vote = BROKEN_VOTE.replace("safety without Durability", "plain-safety without persist-vote")
+        vote = vote.replace("timeout S2", "timeout S3\ndeliver S3->S2")
+        self.write("vote.raft", vote + 'expect violation "Vote Stability"\n')
+        self.assertIn("persist-vote", self.raft("matrix", good).stdout.split("fails without")[1])
+        shown = self.raft("matrix", good, "vote.raft").stdout
+        self.assertRegex(shown, r"\npersist-vote +\. +VS\n")
+        self.assertNotIn("persist-vote", shown.split("fails without")[1])
 
     def test_the_matrix_fails_if_a_rule_has_no_kill(self):
         done = self.raft("matrix", self.write("kill.raft", KILL))
@@ -811,7 +841,7 @@ class Program(unittest.TestCase):
 
     def test_the_matrix_refuses_scenarios_that_it_cannot_read(self):
         self.refused("matrix", "nowhere", because="raft: cannot read 'nowhere': No such file")
-        self.assertNotIn("say where", self.raft("matrix", "nowhere").stderr)
+        self.assertNotIn("name a directory", self.raft("matrix", "nowhere").stderr)
         self.refused("matrix", self.write("bad.raft", "delivr\n"), because="bad.raft:1:1: ")
 
     def test_a_rule_that_a_node_does_not_have_is_neither_kept_nor_broken(self):
@@ -830,7 +860,7 @@ class Program(unittest.TestCase):
                          "--trace", "found.svg")
         self.assertEqual(done.returncode, 1)
         self.assertIn("Vote Stability is violated", done.stdout)
-        self.assertIn("Broken after 4 moves; no way is shorter.", done.stdout)
+        self.assertIn("Violated after 4 moves. No counterexample is shorter.", done.stdout)
         self.assertIn("raft run found.raft", done.stdout)
         self.assertEqual(self.raft("run", "found.raft").returncode, 0)
         self.assertTrue(os.path.exists(os.path.join(self.folder, "found.svg")))
@@ -854,8 +884,8 @@ class Program(unittest.TestCase):
     def test_what_is_not_written_is_shown_with_the_way_to_write_it(self):
         done = self.raft(*self.FORGETFUL)
         self.assertEqual((done.returncode, done.stderr), (1, ""))
-        self.assertIn("\n-o found.raft writes it as a scenario, --trace found.svg draws it.\n",
-                      done.stdout)
+        self.assertIn("\nAdd -o found.raft to save it as a scenario, or --trace found.svg to draw "
+                      "it.\n", done.stdout)
         self.assertNotIn("raft run", done.stdout)
         self.assertEqual(self.files(), [])
 
@@ -863,7 +893,7 @@ class Program(unittest.TestCase):
         done = self.raft(*self.FORGETFUL, "--until", "Election Safety")
         self.assertEqual(done.returncode, 1)
         self.assertIn("Election Safety is violated", done.stdout)
-        self.assertIn("Broken after 7 moves; no way is shorter.", done.stdout)
+        self.assertIn("Violated after 7 moves. No counterexample is shorter.", done.stdout)
 
     def test_a_bug_that_the_explorer_finds_is_named_in_the_scenario_and_the_command(self):
         done = self.raft("explore", "--bug", "vote-not-saved", "--terms", "1", "--crashes", "1",
@@ -875,6 +905,22 @@ class Program(unittest.TestCase):
         self.assertEqual(command, "run found.raft --bug vote-not-saved")
         self.assertEqual(self.raft(*command.split(), "-q").returncode, 0)
         self.assertEqual(self.raft("run", "found.raft", "-q").returncode, 1)
+
+    def test_the_explorer_finds_a_counterexample_for_the_plain_raft(self):
+        done = self.raft("explore", "--node", "plain-safety", "--without", "election-restriction",
+                         "-o", "found.raft")
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("Leader Completeness is violated", done.stdout)
+        self.assertEqual(self.raft("run", "found.raft", "-q").returncode, 0)
+
+    def test_the_explorer_ignores_a_bound_that_the_node_cannot_use(self):
+        for node, option in (("plain-election", "--entries"), ("plain-safety", "--changes"),
+                             ("safety", "--changes"), ("plain-membership", "--snapshots")):
+            with self.subTest(node):
+                done = self.raft("explore", "--node", node, "--terms", "1", option, "1")
+                self.assertEqual(done.returncode, 0, done.stderr)
+                self.assertIn(f"raft: warning: ignoring {option}, because node", done.stderr)
+                self.assertIn("at most 1 term, 0 entries.\n", done.stdout)
 
     def test_the_explorer_says_what_it_explores(self):
         done = self.raft("explore", "--servers", "1", "--changes", "1", "--newcomers", "0",
@@ -898,17 +944,17 @@ class Program(unittest.TestCase):
         said += self.read_until(leader)
         self.assertEqual(running.wait(timeout=60), 3)
         os.close(leader)
-        self.assertRegex(said, r"\r\x1b\[K[\d,]+ states, [\d,]+ waiting, depth \d+, .* MB, \d+ s")
-        self.assertRegex(said, r"\r\x1b\[KNot exhausted: interrupted")
+        self.assertRegex(said, r"\r\x1b\[K[\d,]+ states, [\d,]+ queued, depth \d+, .* MB, \d+ s")
+        self.assertRegex(said, r"\r\x1b\[KSearch incomplete: interrupted")
 
     def test_the_explorer_exhausts_or_says_that_it_could_not(self):
         done = self.raft("explore", "--node", "safety", "--terms", "1", "--entries", "0")
         self.assertEqual(done.returncode, 0)
-        self.assertIn("Exhausted: no invariant is broken", done.stdout)
+        self.assertIn("Search complete: no state within these bounds violates", done.stdout)
         done = self.raft("explore", "--node", "safety", "--memory", "1")
         self.assertEqual(done.returncode, 3)
         self.assertRegex(" ".join(done.stdout.split()),
-                         r"Not exhausted: the memory bound of 1 MB was reached at depth \d+\.")
+                         r"Search incomplete: reached the --memory limit of 1 MB at depth \d+\.")
 
     def test_an_interrupt_ends_the_exploration_with_its_numbers(self):
         running = subprocess.Popen([RAFT, "explore", "--entries", "2"], encoding="utf-8",
@@ -917,18 +963,18 @@ class Program(unittest.TestCase):
         running.send_signal(signal.SIGINT)
         out, _ = running.communicate(timeout=60)
         self.assertEqual(running.returncode, 3)
-        self.assertIn("Not exhausted: interrupted at depth", out)
+        self.assertIn("Search incomplete: interrupted at depth", out)
 
     def test_the_explorer_refuses_what_it_cannot_explore(self):
         for arguments, complaint in [
-                (["--until", "Safety"], "there is no invariant 'Safety'"),
+                (["--until", "Safety"], "unknown invariant 'Safety'"),
                 (["--from", "missing.raft"], "cannot read 'missing.raft'"),
                 (["--from", self.write("bad.raft", UNMET)], "expected: leader S2"),
-                (["--from", self.write("down.raft", "crash S1\n")], "let 'restart S1' follow"),
+                (["--from", self.write("down.raft", "crash S1\n")], "append 'restart S1'"),
                 (["--from", self.write("broken.raft", BROKEN_VOTE)],
-                 "Vote Stability is broken already at the end of broken.raft"),
+                 "Vote Stability is already violated at the end of broken.raft"),
                 (["--without", "Luck"], "choose from"),
-                (["--servers", "8", "--changes", "1"], "8 is the most"),
+                (["--servers", "8", "--changes", "1"], "the limit is 8"),
                 (["--trace", "found.png"], "found.png"),
                 (["--terms", "many"], "--terms")]:
             done = self.raft("explore", *arguments)
@@ -938,8 +984,8 @@ class Program(unittest.TestCase):
     def test_the_matrix_fails_if_the_complete_node_does(self):
         done = self.raft("matrix", self.write("wrong.raft", "servers 3\nexpect leader S1\n"))
         self.assertEqual(done.returncode, 1)
-        self.assertIn("The complete node fails: raft run wrong.raft", done.stdout)
-        self.assertIn("something else is not as expected", done.stdout)
+        self.assertIn("Fails with all rules enabled: raft run wrong.raft", done.stdout)
+        self.assertIn("an expectation is not met", done.stdout)
 
     def test_the_matrix_is_about_complete_nodes(self):
         naive = self.write("naive.raft", "node naive-copy\npropose S1 x=1\ndeliver all\n")
@@ -948,7 +994,7 @@ class Program(unittest.TestCase):
         self.refused("matrix", naive, because="none of these scenarios")
 
     def test_a_demo_refuses_a_trace_that_it_cannot_write(self):
-        self.refused("demo", "2", "--trace", "x.png", because="in which form")
+        self.refused("demo", "2", "--trace", "x.png", because="unknown trace format")
         self.refused("demo", "all", "--trace", "x.svg", because="names one file")
 
     def test_every_demo_tells_its_story_and_leaves_nothing_behind(self):
