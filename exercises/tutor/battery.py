@@ -69,6 +69,11 @@ class Level:
         file = self.folder / "helps.toml"
         return tomllib.loads(file.read_text(encoding="utf-8")) if file.exists() else {}
 
+    def scenario_titles(self):
+        """The title of each scenario, keyed like helps()."""
+        return {file.stem: re.search(r'(?m)^title "(.*)"', file.read_text(encoding="utf-8"))[1]
+                for file in sorted(self.folder.glob("*.raft"))}
+
     def failed_in(self):
         """The scenario in which the level failed last, or ""."""
         kept = self.scenario.read_text(encoding="utf-8") if self.scenario.exists() else ""
@@ -128,7 +133,7 @@ def build(sanitize=False):
     first = not (BUILD / "exercises/libown-raft-battery.a").exists()
     target = SANITIZED.name if sanitize else PROGRAM.name
     with working("compiling ..."):
-        code, said = make(target, first_time("the battery is compiled, once") if first else "")
+        code, said = make(target, first_time("compiling the grader") if first else "")
     if code != 0:
         raise CannotTell(compiler_words(said))
     return warnings_in(lasting(said, target))
@@ -156,8 +161,8 @@ def try_level(level, sanitize=False):
                        undecided=told.get("undecided", False), ahead=told.get("ahead", False))
     if done.code == 2:
         raise CannotTell(done.printed.text.strip())
-    where = told.get("begins", "the beginning")
-    report = wrapped(f"In the middle of {where} your program has ended.")
+    where = told.get("begins", "startup")
+    report = wrapped(f"Your program stopped unexpectedly during {where}.")
     return Outcome(level, False, f"{report}\n\n{why_it_ended(done.code)}", where,
                    tuple(told.get("scenario", ())) or drawn(told.get("drawn"), sanitize),
                    done.printed, ended=True, looped=done.looped)

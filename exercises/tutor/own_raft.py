@@ -1,16 +1,16 @@
-"""`./learn exercise ... own-raft`: the reader writes a whole Raft, and a battery judges it.
+"""`./learn exercise ... own-raft`: write a complete Raft and have it graded level by level.
 
-  start own-raft                 gives you an empty node, my/own-raft/own_raft.h
-  run own-raft                   all levels: a table, the score, and the first that fails
-  run own-raft --level 3         one level, with its report
-  run own-raft FILE              any scenario on your servers; --trace run.html makes a page of it
-  run own-raft ... --sanitize    the same, watched by the compiler's sanitizers
-  watch own-raft                 all levels again each time you save (or with --level 3, that one)
-  hint own-raft --level 3        one more of three hints (without a level: for the first that fails)
-  reset own-raft                 begins anew; what you wrote is kept beside it
+  start own-raft                 create the starter file, my/own-raft/own_raft.h
+  run own-raft                   run all levels; show the score and the first failure
+  run own-raft --level 3         run one level and show its report
+  run own-raft FILE              run a scenario on your servers; add --trace run.html for a replay
+  run own-raft ... --sanitize    run with the address and undefined-behavior sanitizers
+  watch own-raft                 run all levels each time you save (or only one, with --level 3)
+  hint own-raft --level 3        show the next of three hints (default: the first failing level)
+  reset own-raft                 start over, keeping a backup of your file
 
-The levels are in exercises/own-raft/levels. What fails is kept in my/own-raft/failed: the report,
-and the scenario that shows it again.
+The levels are in exercises/own-raft/levels. For each failing level, my/own-raft/failed contains
+the report and a scenario that reproduces the failure.
 """
 
 import difflib
@@ -86,13 +86,13 @@ def details(outcome):
 
 def to_see_it(outcome, file):
     if outcome.ended:
-        return (f"To see where:\n"
+        return (f"To find the line, run one of these:\n"
                 f"  {DISH} run own-raft {file} --sanitize\n"
                 f"  gdb -batch -ex run -ex backtrace --args {known(PROGRAM)} {file}")
-    return (f"To see it on your servers, and on the book's Raft:\n"
+    return (f"To replay it on your servers, and then on the library's Raft:\n"
             f"  {DISH} run own-raft {file}\n"
             f"  ./learn run {file}\n"
-            "With '--trace run.html' at its end, each makes a page that plays it.")
+            "Add '--trace run.html' to either command for an interactive replay.")
 
 
 def record(score, in_all, book):
@@ -113,7 +113,7 @@ def sum_up(score, in_all, book):
 def change(gained, lost):
     """What is different from the last time, or ""."""
     said = [f"{what}: " + ", ".join(f"{level.number} {level.title}" for level in levels) + "."
-            for what, levels in (("Gained", gained), ("Lost since the last time", lost)) if levels]
+            for what, levels in (("Now passing", gained), ("No longer passing", lost)) if levels]
     return wrapped(" ".join(said))
 
 
@@ -153,7 +153,7 @@ def run_all(book, keys=False, meanwhile=lambda: None, sanitize=False):
         print(news)
     print(style(f"{time.monotonic() - began:.1f} s", "dim"))
     if not all(outcome.tried for outcome in outcomes):
-        print(wrapped("– is not tried: it would only wait for the loop in which another ended."))
+        print(wrapped("Levels marked – were skipped, because another level ran out of time."))
     failed = [outcome for outcome in outcomes if outcome.failed]
     if failed:
         tell_failure((lost or failed)[0], keys)
@@ -172,8 +172,8 @@ def discussion(outcomes):
 
 def tell_failure(outcome, keys=False):
     details(outcome)
-    command = "h" if keys else f"{DISH} hint own-raft --level {outcome.level.number}"
-    print("\n" + style(f"{command} gives a hint.", "dim"))
+    command = "press h" if keys else f"{DISH} hint own-raft --level {outcome.level.number}"
+    print("\n" + style(f"For a hint: {command}", "dim"))
 
 
 def run_one(book, level, keys=False, meanwhile=lambda: None, sanitize=False):
@@ -208,7 +208,7 @@ def check(book):
 def run_scenario(words, sanitize):
     """Any scenario on the reader's servers."""
     if not Path(words[0]).is_file():
-        raise Refused(f"there is no scenario '{words[0]}'{nearest_file(words[0])}")
+        raise Refused(f"cannot find the scenario file '{words[0]}'{nearest_file(words[0])}")
     warnings = build(sanitize)
     colour = {"CLICOLOR_FORCE": "1"} if coloured() else {}
     done = call(*words, sanitize=sanitize, COLUMNS=str(width()), **colour)
@@ -230,7 +230,7 @@ def end_of(table):
     lines = table.splitlines()
     if not sys.stdout.isatty() or len(lines) <= LONG:
         return table
-    return "\n".join([f"... {len(lines) - SHOWN} lines; '| less -R' shows all ...",
+    return "\n".join([f"... {len(lines) - SHOWN} lines omitted; add '| less -R' to see all ...",
                       *lines[-SHOWN:]])
 
 
@@ -252,8 +252,8 @@ def show(book, keys=False):
     if book.of(WHOLE).best:
         print(f"\nYour best so far: {book.of(WHOLE).best} of {points_in_all(levels)}.")
     print(f"\nEdit  {style(known(MINE), 'bold')}")
-    print("Each time you save, it is tried." if keys else
-          f"Try   {DISH} run own-raft     (or: watch, hint, reset)")
+    print("The levels run each time you save." if keys else
+          f"Run   {DISH} run own-raft     (or: watch, hint, reset)")
 
 
 def start(book, _words):
@@ -272,8 +272,8 @@ def level_named(words):
         found = [level for level in levels if level.number == int(words[1])]
         if found:
             return found[0]
-    raise Refused(f"after own-raft comes '--level' and a number from 1 to {len(levels)}, "
-                  f"e.g. {DISH} run own-raft --level 3")
+    raise Refused(f"expected '--level' and a number from 1 to {len(levels)}, found "
+                  f"'{' '.join(words)}'; for example: {DISH} run own-raft --level 3")
 
 
 def run_command(book, words):
@@ -296,31 +296,33 @@ def first_failed():
 
 def hint(book, words):
     level = level_named(words) or first_failed()
-    help_with(level.failed_in(), level.helps())
+    titles = level.scenario_titles()
+    help_with(titles.get(level.failed_in()),
+              {titles[name]: advice for name, advice in level.helps().items()})
     return give_hint(book, level, f"level {level.number}: {level.title}")
 
 
 def reset(book, words):
     nothing_more("reset", words)
     if MINE.exists():
-        print(f"What you wrote is kept in {known(set_aside(MINE))}")
+        print(f"Your previous file is saved as {known(set_aside(MINE))}")
     shutil.rmtree(FAILED, ignore_errors=True)
     for thing in (WHOLE, *all_levels()):
         book.forget(thing)
     copy_starter()
-    print(f"It begins anew: {known(MINE)}")
+    print(f"Restored the starter file: {known(MINE)}")
     return 0
 
 
 def nothing_more(command, words):
     if words:
-        raise Refused(f"'{command} own-raft' takes nothing more; what is '{' '.join(words)}'?")
+        raise Refused(f"unexpected argument '{' '.join(words)}'; '{command} own-raft' takes none")
 
 
 def solution(_book, words):
     nothing_more("solution", words)
-    print(wrapped("There is none: the book's own Raft is one, in parts. It begins in "
-                  "code/node/node.h, and code/membership/raft.h is the sum."))
+    print(wrapped("This project has no solution file. The closest thing is the plain Raft of "
+                  "chapters 2 to 5, in code/plain/membership/raft.h."))
     return 0
 
 
@@ -328,8 +330,8 @@ def line_in_list(book):
     """What the list of all exercises says of this one."""
     best, in_all = book.of(WHOLE).best, points_in_all(begun(all_levels(), book))
     said = f"{best} of {in_all} points" if book.of(WHOLE).started else f"{in_all} points"
-    return wrapped(f"Besides: {DISH} start own-raft. You write a whole Raft, and a battery judges "
-                   f"it ({said}).")
+    return wrapped(f"Project: write your own Raft, graded level by level ({said}). To begin, run "
+                   f"'{DISH} start own-raft'.")
 
 
 COMMANDS = {"start": start, "run": run_command, "hint": hint, "reset": reset,

@@ -155,7 +155,7 @@ TEST(AFailure, of_economy_says_how_much_was_sent_and_how_much_is_allowed) {
   const auto verdict = verdict_on(level(10), node_of<Talkative>());
   ASSERT_TRUE(verdict.failure);
   EXPECT_THAT(verdict.failure->report,
-              testing::ContainsRegex("messages; the book's Raft sends [0-9]+, and [0-9]+ are"));
+              testing::ContainsRegex("messages; the limit is [0-9]+ .the library's .* [0-9]+"));
 }
 
 // ---- what one message may carry
@@ -271,12 +271,12 @@ TEST(TheLevelsOfChapters9And10, find_the_rule_that_is_missing) {
   const Lacking classes[] = {
       {make_own_host<forgetter>, 21, "01-what-was-said-twice",
        "expected: value X = 5; found: X is"},
-      {make_own_host<believer>, 22, "02-it-does-not-lead-any-more", "S1 is cut off and has heard"},
-      {make_own_host<newcomer>, 22, "03-a-new-leader", "does\n  not know that it is committed"},
-      {make_own_host<optimist>, 22, "04-a-late-yes", "They have another leader now"},
-      {make_own_host<disturber>, 23, "01-from-a-partition", "S1 and S2 have missed nothing"},
+      {make_own_host<believer>, 22, "02-it-does-not-lead-any-more", "S1 is cut off and doesn't"},
+      {make_own_host<newcomer>, 22, "03-a-new-leader", "doesn't know that it is committed"},
+      {make_own_host<optimist>, 22, "04-a-late-yes", "S2 is now the leader and x is 2"},
+      {make_own_host<disturber>, 23, "01-from-a-partition", "S3 has been cut off for two"},
       {make_own_host<turncoat>, 23, "01-from-a-partition", "expected: leader S1"},
-      {make_own_host<clinger>, 24, "01-cut-off", "For a second nobody has answered S1"},
+      {make_own_host<clinger>, 24, "01-cut-off", "S1 has received no reply for a second"},
   };
   for (const Lacking& one : classes) {
     const NodeType node = own_node_type(one.make);
@@ -323,7 +323,7 @@ TEST(AStranger, is_told_of_in_the_same_events_as_a_node_of_parts) {
 
 TEST(AStranger, that_signs_with_another_name_is_stopped_with_a_sentence) {
   EXPECT_DEATH(verdict_on(level(1), own_node_type(make_own_host<forger>)),
-               "a message from the server itself");
+               "message.from to be setup.me");
 }
 
 TEST(MessageCounts, leave_out_what_the_network_has_doubled) {

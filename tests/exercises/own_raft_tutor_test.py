@@ -35,6 +35,16 @@ class Levels(unittest.TestCase):
             scenarios = [file.stem for file in level.folder.glob("*.raft")]
             self.assertEqual(sorted(level.helps()), sorted(scenarios), level.name)
             self.assertEqual(len(set(level.helps().values())), len(scenarios), level.name)
+            self.assertEqual(len(set(level.scenario_titles().values())), len(scenarios), level.name)
+
+    def test_each_link_in_a_hint_leads_to_a_heading(self):
+        hints = "".join(hint for level in battery.all_levels() for hint in level.hints())
+        links = re.findall(r"\]\(/([^)#]+)#([^)]+)\)", hints)
+        self.assertTrue(links)
+        for page, anchor in links:
+            headings = re.findall(r"(?m)^#+ (.*)", (ROOT / page).read_text(encoding="utf-8"))
+            anchors = [re.sub(r"[^\w\- ]", "", one.lower()).replace(" ", "-") for one in headings]
+            self.assertIn(anchor, anchors, page)
 
     def test_no_two_scenarios_of_a_level_are_the_same_under_two_titles(self):
         for level in battery.all_levels():
@@ -71,7 +81,7 @@ class InTheTerminal(unittest.TestCase):
     def test_the_start_gives_the_empty_class_and_shows_the_levels(self):
         done = self.house.tutor("start", "own-raft")
         self.assertTrue((self.house.mine("own-raft") / "own_raft.h").exists())
-        self.assertIn("16  A thousand drawn runs", done.stdout)
+        self.assertIn("16  A thousand random runs", done.stdout)
         self.assertLessEqual(max(map(len, done.stdout.splitlines())), 80)
         self.assertIn("(0 of 100 points)", self.house.tutor().stdout.replace("\n", " "))
 
@@ -86,7 +96,7 @@ class InTheTerminal(unittest.TestCase):
         done = self.run_own(program=BOOK)
         self.assertEqual(done.returncode, 0, done.stdout)
         self.assertIn("Score: 140 of 140.", done.stdout)
-        self.assertIn("Full marks, to the last level.", done.stdout)
+        self.assertIn("You have passed the last level.", done.stdout)
         self.assertRegex(self.house.progress.read_text(encoding="utf-8"),
                          r"own-raft +solved .* best 140")
         self.assertIn("Your best so far: 140.", self.run_own().stdout)
@@ -107,7 +117,7 @@ class InTheTerminal(unittest.TestCase):
         self.assertIn("snapshot_taken(const Snapshot& snapshot)", asked.stdout)
 
     def test_a_level_of_a_later_chapter_names_the_function_that_the_class_lacks(self):
-        for level, function in (("21", "execute(const SessionCommand& said, KeyValueStore& store)"),
+        for level, function in (("21", "execute(const SessionCommand& request, KeyValueStore&"),
                                 ("23", "hear(const PreVoteMessage& message)")):
             asked = self.run_own("--level", level)
             self.assertEqual(asked.returncode, 1)
@@ -116,7 +126,7 @@ class InTheTerminal(unittest.TestCase):
     def test_the_levels_of_a_chapter_are_shown_once_one_of_them_has_passed(self):
         self.run_own("--level", "21", program=BOOK)
         shown = self.house.tutor("start", "own-raft").stdout
-        self.assertIn("22  Reads that are never old", shown)
+        self.assertIn("22  Linearizable reads", shown)
         self.assertNotIn("17  ", shown)
         self.assertNotIn("23  ", shown)
 
@@ -139,8 +149,8 @@ class InTheTerminal(unittest.TestCase):
             "echo 'I was here'", "echo 'log.h:66: expected an index inside the log' >&2",
             "kill -ABRT $$")
         said = self.run_own("--level", "1", program=died).stdout
-        self.assertIn("In the middle of x.raft with seed 3 your program has ended.", said)
-        self.assertIn("Here your program crashed: a check stopped it", said)
+        self.assertIn("Your program stopped unexpectedly during x.raft with seed 3.", said)
+        self.assertIn("Your program crashed with SIGABRT", said)
         self.assertIn("Your program printed:\n  │ I was here\n  │ log.h:66: expected an", said)
         kept = self.house.mine("own-raft") / "failed/01-one-election.raft"
         self.assertEqual(kept.read_text(encoding="utf-8"),
@@ -151,7 +161,7 @@ class InTheTerminal(unittest.TestCase):
         leaves = self.program_that("""echo '{"begins": "x.raft"}' >&3""", "exit 0")
         done = self.run_own("--level", "1", program=leaves)
         self.assertEqual(done.returncode, 1)
-        self.assertIn("ended by itself, with 0, in the middle", done.stdout)
+        self.assertIn("exited with code 0 before the tests", done.stdout)
         done = self.run_own(ROOT / "diagrams/02-election/first-leader.raft", program=leaves)
         self.assertEqual(done.returncode, 1)
 
@@ -161,22 +171,22 @@ class InTheTerminal(unittest.TestCase):
 
     def test_a_drawn_run_in_which_the_program_ends_is_kept_as_a_scenario(self):
         died = self.program_that(
-            """[ $1 = --level ] && echo '{"begins": "run 7 of a campaign", "drawn": 7}' >&3""",
+            """[ $1 = --level ] && echo '{"begins": "fuzzer seed 7", "drawn": 7}' >&3""",
             """[ $2 = 7 ] && echo '{"passed": true}' >&3 && exit 0""",
             """[ $2 = 8 ] && echo '{"line": "servers 3"}' >&3 && echo '{"line": "run 1s"}' >&3""",
             "kill -SEGV $$")
         self.run_own("--level", "16", program=died)
         kept = self.house.mine("own-raft") / "failed/16-thousand-runs.raft"
         self.assertEqual(kept.read_text(encoding="utf-8"),
-                         "# run 7 of a campaign\nservers 3\nrun 1s\n")
+                         "# fuzzer seed 7\nservers 3\nrun 1s\n")
 
     def test_what_was_gained_and_lost_is_told(self):
-        self.assertIn("Gained: 1 One election.",
+        self.assertIn("Now passing: 1 One election.",
                       self.run_own(program=self.program_that_passes(1)).stdout)
         none = self.program_that_passes(0)
-        self.assertIn("Lost since the last time: 1 One election.",
+        self.assertIn("No longer passing: 1 One election.",
                       self.run_own(program=none).stdout)
-        self.assertNotIn("Lost", self.run_own(program=none).stdout)
+        self.assertNotIn("No longer passing", self.run_own(program=none).stdout)
 
     def test_the_level_that_was_lost_is_told_before_those_that_failed_already(self):
         self.run_own(program=self.program_that_passes(3))
@@ -192,13 +202,13 @@ class InTheTerminal(unittest.TestCase):
     def test_a_loop_that_never_stops_is_called_one(self):
         loops = self.program_that("""echo '{"begins": "x.raft"}' >&3""", "kill -XCPU $$")
         said = self.run_own("--level", "1", program=loops).stdout
-        self.assertIn("a loop that never ends?", said)
+        self.assertIn("Look for an infinite loop.", said)
 
     def test_after_a_loop_no_other_level_is_begun(self):
         looping = self.program_that("kill -XCPU $$")
         said = self.run_own(program=looping).stdout
         self.assertGreater(len(re.findall(r" –$", said, re.MULTILINE)), 8)
-        self.assertIn("– is not tried", said)
+        self.assertIn("Levels marked – were skipped", said)
 
     def test_hints_are_for_the_level_that_failed_first(self):
         said = [self.house.tutor("hint", "own-raft", "--level", "9").stdout for _ in range(4)]
@@ -210,13 +220,13 @@ class InTheTerminal(unittest.TestCase):
     def test_a_hint_begins_with_what_helps_in_the_scenario_that_failed(self):
         self.run_own("--level", "7")
         self.assertRegex(self.house.tutor("hint", "own-raft").stdout,
-                         r"(?s)\A01-eight-clients\n\nOne in ten messages.*\n\nHint 1 of 3")
+                         r"(?s)\AEight clients\n\nOne in ten messages.*\n\nHint 1 of 3")
         ends = self.program_that(
             """echo '{"begins": "a/07-concurrent-proposals/02-burst.raft with seed 3", """
             """"scenario": ["run 1s"]}' >&3""", "kill -SEGV $$")
         self.run_own("--level", "7", program=ends)
         said = self.house.tutor("hint", "own-raft", "--level", "7").stdout
-        self.assertRegex(said, r"(?s)\A02-burst\n\nTwenty entries.*\n\nHint 2 of 3")
+        self.assertRegex(said, r"(?s)\ATwenty commands.*\n\nTwenty entries.*\n\nHint 2 of 3")
         self.run_own("--level", "7", program=self.program_that_passes(7))
         said = self.house.tutor("hint", "own-raft", "--level", "7").stdout
         self.assertTrue(said.startswith("Hint 3 of 3"))
@@ -247,7 +257,7 @@ class InTheTerminal(unittest.TestCase):
     def test_other_commands_are_told_what_there_is(self):
         done = self.house.tutor("check", "own-raft")
         self.assertEqual(done.returncode, 2)
-        self.assertIn("there are watch, start, run", done.stderr)
+        self.assertIn("use one of watch, start, run", done.stderr)
 
 
 if __name__ == "__main__":

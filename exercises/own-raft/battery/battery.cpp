@@ -68,14 +68,14 @@ std::optional<LevelFailure> too_talkative(const ScenarioRun& run, unsigned perce
   const auto compare = [&](std::string_view what, std::uint64_t mine, std::uint64_t right) {
     const std::uint64_t most = right * percent / 100;
     if (mine <= most) return;
-    report += fmt::format("  {} {}; the book's Raft sends {}, and {} are allowed.\n", mine, what,
-                          right, most);
+    report += fmt::format("  {} {}; the limit is {} (the library's Raft sends {}).\n", mine, what,
+                          most, right);
   };
   compare("messages", yours.messages, books.messages);
-  compare("calls", yours.calls, books.calls);
+  compare("requests", yours.calls, books.calls);
   compare("bytes", yours.bytes, books.bytes);
   if (report.empty()) return std::nullopt;
-  return LevelFailure{.report = fmt::format("{}\n\nYour servers say too much:\n\n{}",
+  return LevelFailure{.report = fmt::format("{}\n\nYour servers sent too much:\n\n{}",
                                             run.stage().setup().title, report)};
 }
 
@@ -98,14 +98,14 @@ LevelFailure shortened_failure(const DrawnRun& run, const NodeType& node) {
   // What it takes is bounded by the steps of servers, to some seconds.
   ShortRun shortened = shorten(run, node, [] { return true; });
   LevelFailure failure;
-  failure.run = fmt::format("run {} of a campaign", run.seed);
+  failure.run = fmt::format("fuzzer seed {}", run.seed);
   if (shortened.violation) {
     failure.report =
-        violation_report(*shortened.violation, {.run = fmt::format("drawn run {}", run.seed),
+        violation_report(*shortened.violation, {.run = fmt::format("fuzzer seed {}", run.seed),
                                                 .seed = run.seed,
                                                 .schedule = shortened.lines});
   } else {
-    failure.report = fmt::format("Drawn run {}\n\n  {}\n", run.seed, shortened.failure);
+    failure.report = fmt::format("Fuzzer seed {}\n\n  {}\n", run.seed, shortened.failure);
   }
   failure.lines = std::move(shortened.lines);
   return failure;
@@ -116,7 +116,7 @@ void draw_all(const Level& level, const NodeType& node, const BatteryWatch& watc
               LevelVerdict& verdict) {
   const unsigned jobs = std::min(processor_cores(), 2u);
   const auto say = [&](std::uint64_t first) {
-    watch({.name = fmt::format("run {} of a campaign, or of one soon after it", first),
+    watch({.name = fmt::format("fuzzer seed {} or one of the next few seeds", first),
            .lines = {},
            .drawn = first});
   };

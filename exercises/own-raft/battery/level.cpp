@@ -69,17 +69,19 @@ std::expected<Level, std::string> read_level(const Path& folder, const Path& top
     return std::unexpected(
         fmt::format("{}/level.toml: {}", folder.lexically_relative(top).generic_string(), what));
   };
-  if (!facts) return wrong("a line is not 'name = value'");
+  if (!facts) return wrong("expected 'name = value' on every line");
   Level level;
   const std::string number = folder.filename().string().substr(0, 2);
-  if (!take({{"number", number}}, "number", level.number)) return wrong("its folder has no number");
-  if (!take(*facts, "chapter", level.chapter)) return wrong("lacks 'chapter = NUMBER'");
-  if (!take(*facts, "points", level.points)) return wrong("lacks 'points = NUMBER'");
+  if (!take({{"number", number}}, "number", level.number)) {
+    return wrong("the directory name must start with two digits");
+  }
+  if (!take(*facts, "chapter", level.chapter)) return wrong("missing 'chapter = NUMBER'");
+  if (!take(*facts, "points", level.points)) return wrong("missing 'points = NUMBER'");
   take(*facts, "seeds", level.seeds);
   take(*facts, "campaign", level.campaign);
   take(*facts, "percent_of_the_books", level.percent_of_the_books);
   if (!facts->contains("title") || !facts->contains("demands")) {
-    return wrong("lacks 'title' or 'demands'");
+    return wrong("missing 'title' or 'demands'");
   }
   level.title = facts->find("title")->second;
   level.demands = facts->find("demands")->second;
@@ -101,7 +103,7 @@ std::expected<std::vector<Level>, std::string> read_levels(const Path& folder, c
     if (!level) return std::unexpected(level.error());
     levels.push_back(*std::move(level));
   }
-  if (levels.empty()) return std::unexpected(folder.string() + " holds no levels");
+  if (levels.empty()) return std::unexpected(folder.string() + " contains no levels");
   return levels;
 }
 

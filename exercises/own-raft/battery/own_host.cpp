@@ -148,7 +148,7 @@ void OwnHost::step(const Input& input, Effects& effects, Occurrences& occurrence
       input);
   if (output.save.snapshot) {
     const auto* install = message ? std::get_if<InstallSnapshot>(&message->body) : nullptr;
-    ensure(install, "a snapshot that was taken or has arrived in this step (Save::snapshot)");
+    ensure(install, "save.snapshot to be set only by snapshot_taken() or snapshot_arrived()");
     take(*install, effects, occurrences);
   }
   step_ended(output, ticket_of(input), message != nullptr, effects, occurrences);
@@ -217,10 +217,10 @@ void OwnHost::ask(const Output& output, Ticket ticket, Effects& effects) const {
 
 void OwnHost::check(const Output& output) const {
   const auto check_envelope = [&](const auto& message) {
-    ensure(message.from == setup_.me, "a message from the server itself (Message::from)");
+    ensure(message.from == setup_.me, "message.from to be setup.me in an outgoing message");
     ensure(message.to.value >= 1 && message.to.value <= ServerId::highest,
-           "a message to a server (Message::to is S1 to S64)");
-    ensure(message.to != setup_.me, "a message to another server (Message::to is the sender)");
+           "message.to to be a server from S1 to S64");
+    ensure(message.to != setup_.me, "message.to to be a server other than the sender");
   };
   std::ranges::for_each(output.messages, check_envelope);
   std::ranges::for_each(output.read_messages, check_envelope);
@@ -231,11 +231,11 @@ void OwnHost::check(const Output& output) const {
            "at most setup.entries_per_message entries in an AppendEntries");
   }
   ensure(!output.save.log_from || output.save.log_from->value >= 1,
-         "a log that is saved from index 1 on, or later (Save::log_from)");
+         "save.log_from to be at least 1");
   ensure(output.snapshot_to.empty() || snapshot_ != Snapshot{},
-         "a snapshot that this server has (Output::snapshot_to)");
+         "output.snapshot_to to be empty until this server has a snapshot");
   ensure(!output.snapshot_to.contains(setup_.me),
-         "a snapshot for another server (Output::snapshot_to has the sender)");
+         "output.snapshot_to not to contain the sender");
 }
 
 // The order is the one in which a node of parts tells it: the term and the role, then the vote.
@@ -263,8 +263,8 @@ void OwnHost::tell_role(const Figure2& now, Occurrences& told) {
 
 void OwnHost::see_start_of(const Log& log) {
   ensure(log.start() <= snapshot_.last.index,
-         "a log that lacks no more than this server's snapshot has (Save::snapshot)");
-  ensure(log.start() >= seen_.log.start(), "a log whose beginning is given up for good");
+         "the saved snapshot to cover every discarded entry (is save.snapshot set?)");
+  ensure(log.start() >= seen_.log.start(), "log.start() never to decrease");
   if (log.start() > seen_.log.last_index()) return seen_.log.reset(log.position(log.start()));
   seen_.log.compact(log.start());
 }

@@ -78,13 +78,13 @@ struct Ahead {
   const char* page;
 };
 constexpr Ahead later_chapters[] = {
-    {8, [](const Stranger& one) { return !one.hears_of_snapshots(); }, "hear of no snapshots",
-     "Output snapshot_taken(const Snapshot& snapshot);", "Your own Raft gives up its log"},
-    {9, [](const Stranger& one) { return !one.executes_once(); }, "know of no sessions",
-     "std::string execute(const SessionCommand& said, KeyValueStore& store);",
-     "Your own Raft serves clients"},
-    {10, [](const Stranger& one) { return !one.hears_pre_votes(); }, "ask nobody before they stand",
-     "Output hear(const PreVoteMessage& message);", "Your own Raft stays at work"},
+    {8, [](const Stranger& one) { return !one.hears_of_snapshots(); }, "snapshots",
+     "Output snapshot_taken(const Snapshot& snapshot);", "Your own Raft: snapshots"},
+    {9, [](const Stranger& one) { return !one.executes_once(); }, "client sessions",
+     "std::string execute(const SessionCommand& request, KeyValueStore& store);",
+     "Your own Raft: sessions and reads"},
+    {10, [](const Stranger& one) { return !one.hears_pre_votes(); }, "pre-vote",
+     "Output hear(const PreVoteMessage& message);", "Your own Raft: pre-vote and check-quorum"},
 };
 
 std::optional<std::string> ahead(const Level& level) {
@@ -92,9 +92,8 @@ std::optional<std::string> ahead(const Level& level) {
   for (const Ahead& later : later_chapters) {
     if (later.chapter != level.chapter || !later.lacks(*one)) continue;
     return fmt::format(
-        "This level is taught by chapter {}, and your servers {} yet. Give your class this "
-        "function, for all to call:\n\n  {}\n\nWhat it has to do stands on the page \"{}\" of the "
-        "book.",
+        "This level belongs to chapter {}, and your class does not support {} yet.\nAdd this "
+        "public member function:\n\n  {}\n\nSee \"{}\" in the book.",
         later.chapter, later.missing, later.function, later.page);
   }
   return std::nullopt;
@@ -124,7 +123,7 @@ int draw(std::string_view number, const NodeType& node) {
   std::uint64_t seed = 0;
   const auto [end, error] = std::from_chars(number.data(), number.data() + number.size(), seed);
   if (error != std::errc{} || end != number.data() + number.size()) {
-    return refused(fmt::format("'{}' is no number of a drawn run", number));
+    return refused(fmt::format("'{}' is not a fuzzer seed; expected a whole number", number));
   }
   limit(longest_level);
   const DrawnRun run = draw_run(node, seed, [](const std::string& line) { say({{"line", line}}); });
@@ -152,7 +151,7 @@ std::string verdict_on(const ScenarioRun& run, const std::string& file) {
 
 int run(const std::string& file, const std::string& trace_file, const NodeType& node) {
   std::ifstream opened(file);
-  if (!opened) return refused(fmt::format("there is no scenario {}", file));
+  if (!opened) return refused(fmt::format("cannot open the scenario file {}", file));
   std::ostringstream text;
   text << opened.rdbuf();
   auto scenario = parse_scenario(text.str(), file);
@@ -181,8 +180,7 @@ int own_raft_program(int argc, char** argv) {
     if (const auto checked = check_trace_file(words[2]); !checked) return refused(checked.error());
     return run(words[0], words[2], node);
   }
-  return refused(
-      "it takes '--level NUMBER', '--drawn NUMBER', or a scenario and perhaps '--trace FILE'");
+  return refused("expected '--level NUMBER', '--drawn SEED' or 'SCENARIO [--trace FILE]'");
 }
 
 }  // namespace raft

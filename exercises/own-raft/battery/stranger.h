@@ -1,10 +1,9 @@
 #pragma once
 /// @file
-/// What the stage asks of a Raft that a reader has written: one class, in whatever style, whose way
-/// in is an input and whose way out is an output. It need not be a Node of parts, and nothing of
-/// the book's own Raft is in it; only the words are shared (term, log, message, save, apply).
+/// The interface between a reader's Raft and the simulator: one class, which takes an input and
+/// returns an output. It shares only basic types with the library, such as terms and messages.
 ///
-/// The class is all that is compiled when a reader saves. So nothing of the stage is included here.
+/// This header is compiled each time a reader saves, so it includes nothing from the simulator.
 
 #include <concepts>
 #include <memory>
@@ -26,48 +25,48 @@
 
 namespace raft {
 
-/// What servers say in Figure 2; a reader's file calls it Message (own_node.h). The book's own
-/// Message grows with the later chapters, and a class that was written before them still compiles.
+/// The messages of Figure 2, called Message in a reader's file (own_node.h). The list is separate
+/// from the library's, so that a reader's class still compiles when the library gains a message.
 using Figure2Message = MessageOf<RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply>;
 
-/// What happens to a server; a reader's file calls it Input.
+/// The argument of step(), called Input in a reader's file.
 using Figure2Input =
     std::variant<Tick, ElectionTimeout, HeartbeatTimeout, Propose, Reconfigure, Figure2Message>;
 
-/// Chapter 9: what a leader asks before it answers reads, and what it hears.
+/// Chapter 9: the messages that confirm leadership before a read.
 using ReadMessage = MessageOf<VerifyLeader, VerifyLeaderReply>;
-/// Chapter 10: what a server asks before it stands, and what it hears.
+/// Chapter 10: the messages of a pre-vote.
 using PreVoteMessage = MessageOf<RequestPreVote, RequestPreVoteReply>;
 
-/// Everything that one step asks of the world. It is performed in this order: save, then send, then
-/// apply; the answer goes to whoever proposed. What is left out does not happen.
+/// The result of one step. The simulator saves, then sends, then applies. A field that keeps its
+/// default value has no effect.
 struct Output {
-  Save save = {};  ///< what must be on the disk before the messages leave
-  std::vector<Figure2Message> messages = {};  ///< signed: from is the server itself, term its term
-  Apply apply = {};                           ///< the committed entries to execute now
-  Answer answer = {};                ///< to a Propose or a Reconfigure; empty for other inputs
-  ServerSet snapshot_to = {};        ///< chapter 8: who is sent this server's snapshot
-  std::vector<Answered> reads = {};  ///< chapter 9: reads that have their answer now
-  std::vector<ReadMessage> read_messages = {};  ///< chapter 9, signed likewise
-  std::vector<PreVoteMessage> pre_votes = {};   ///< chapter 10, signed likewise
+  Save save = {};                             ///< persisted before the messages are sent
+  std::vector<Figure2Message> messages = {};  ///< the outbox
+  Apply apply = {};                           ///< the committed entries to apply now
+  Answer answer = {};                         ///< the response to a Propose or a Reconfigure
+  ServerSet snapshot_to = {};                 ///< chapter 8: servers to send the snapshot to
+  std::vector<Answered> reads = {};           ///< chapter 9: responses to reads
+  std::vector<ReadMessage> read_messages = {};  ///< chapter 9: more messages to send
+  std::vector<PreVoteMessage> pre_votes = {};   ///< chapter 10: more messages to send
 };
 
-/// What onlookers may see of a server: most of it is the state of the paper's Figure 2. The stage
-/// takes the log from here when it saves and executes; the invariants are judged by it.
+/// A server's visible state, mostly from Figure 2 of the paper. The simulator checks invariants
+/// against it, and reads entries from its log to save and apply them.
 struct Figure2 {
   TermAndVote term_and_vote = {};  ///< currentTerm and votedFor
   Log log = {};                    ///< log[]
   LogIndex commit_index = {};      ///< commitIndex
-  LogIndex last_applied = {};      ///< lastApplied: up to here an Output has said apply
+  LogIndex last_applied = {};      ///< lastApplied: the end of the latest Output::apply
   RoleName role = RoleName::follower;
-  std::optional<ServerId> leader = {};  ///< who is believed to lead this term; itself, if it leads
-  ServerSet votes = {};                 ///< of a candidate: who has voted for it
-  ServerSet catching_up = {};  ///< of a leader: servers that it prepares to be voters (chapter 5)
+  std::optional<ServerId> leader = {};  ///< of the current term, if known; a leader names itself
+  ServerSet votes = {};                 ///< on a candidate: the servers that granted their vote
+  ServerSet catching_up = {};  ///< on a leader: new servers that are not voters yet (chapter 5)
 };
 
 // [own-node]
-/// A class that the battery can put on the stage. It is made anew for each start of a server, from
-/// what the disk holds; `saved` is empty the first time. Copies are servers in the same state.
+/// The requirements on a reader's class. It is constructed each time a server starts; `saved` is
+/// empty the first time. A copy must be an independent server in the same state.
 template <class T>
 concept OwnNode = std::copyable<T> && std::constructible_from<T, const Setup&, const Saved&> &&
                   requires(T node, const T& same, const Figure2Input& input) {
@@ -77,13 +76,12 @@ concept OwnNode = std::copyable<T> && std::constructible_from<T, const Setup&, c
 // [own-node]-end
 
 // [snapshots]
-/// A class that can do with a log that starts later (chapter 8): it hears when this server's
-/// service has made a snapshot, and gives up the log up to there.
+/// A class that compacts its log after the state machine has saved a snapshot (chapter 8).
 template <class T>
 concept HearsOfSnapshots =
     requires(T node, const Snapshot& snapshot) { node.snapshot_taken(snapshot); };
 
-/// And one that is given a leader's snapshot, whole, when it lags behind the start of its log.
+/// A class that installs a snapshot from the leader.
 template <class T>
 concept TakesSnapshots = requires(T node, ServerId from, Term term, const Snapshot& snapshot) {
   node.snapshot_arrived(from, term, snapshot);
@@ -91,25 +89,25 @@ concept TakesSnapshots = requires(T node, ServerId from, Term term, const Snapsh
 // [snapshots]-end
 
 // [sessions]
-/// A class that executes the commands of sessions itself (chapter 9), and answers them.
+/// A class that applies the commands of client sessions and returns their results (chapter 9).
 template <class T>
-concept ExecutesOnce = requires(T node, const SessionCommand& said, KeyValueStore& store) {
-  { node.execute(said, store) } -> std::convertible_to<std::string>;
+concept ExecutesOnce = requires(T node, const SessionCommand& request, KeyValueStore& store) {
+  { node.execute(request, store) } -> std::convertible_to<std::string>;
 };
 // [sessions]-end
 
 // [reads]
-/// One that answers reads, and needs no entry in the log for it.
+/// A class that serves reads without appending to the log.
 template <class T>
 concept AnswersReads = requires(T node, Ticket ticket) { node.read(ticket); };
 
-/// And one that hears what a leader asks the others before it answers, and what they say.
+/// A class that handles VerifyLeader and VerifyLeaderReply.
 template <class T>
 concept HearsReadMessages = requires(T node, const ReadMessage& message) { node.hear(message); };
 // [reads]-end
 
 // [pre-votes]
-/// A class that asks who would vote for it before it begins a term (chapter 10).
+/// A class that handles RequestPreVote and RequestPreVoteReply (chapter 10).
 template <class T>
 concept HearsPreVotes = requires(T node, const PreVoteMessage& message) { node.hear(message); };
 // [pre-votes]-end
