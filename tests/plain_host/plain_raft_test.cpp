@@ -10,6 +10,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <memory>
 #include <sstream>
 #include <string>
 #include <string_view>
@@ -18,6 +19,8 @@
 #include "campaign/campaign.h"
 #include "explorer/beginning.h"
 #include "explorer/search.h"
+#include "pipelined_raft.h"
+#include "plain_host/plain_host.h"
 #include "scenario/scenario_run.h"
 #include "simulation/catalogue.h"
 
@@ -34,27 +37,50 @@ const NodeType& version(std::string_view name, std::string_view without = "") {
   return *find_node_type("plain-" + std::string(name), without).value();
 }
 
-void expect_passes_levels(std::string_view name, std::initializer_list<unsigned> numbers) {
+// The final version with exercises/own-raft/pipelining.diff applied (pipelined.cmake).
+std::unique_ptr<Host> make_pipelined(const Setup& setup) {
+  return std::make_unique<plain_host::PlainHost<plain_pipelined::Server>>(setup, -1);
+}
+
+LevelVerdict run_level(const NodeType& node, unsigned number) {
   const auto levels = read_levels(in_checkout(level_directory), RAFT_SOURCE_DIR);
-  ASSERT_TRUE(levels) << levels.error();
+  EXPECT_TRUE(levels) << levels.error();
+  return judge_level(levels.value().at(number - 1), node, [](const BatteryRun&) {});
+}
+
+void expect_passes_levels(const NodeType& node, std::initializer_list<unsigned> numbers) {
   for (const unsigned number : numbers) {
-    const LevelVerdict verdict =
-        judge_level(levels->at(number - 1), version(name), [](const BatteryRun&) {});
+    const LevelVerdict verdict = run_level(node, number);
     const LevelFailure failure = verdict.failure.value_or(LevelFailure{});
     EXPECT_TRUE(verdict.passed()) << "level " << number << ", " << failure.run << "\n"
                                   << failure.report;
   }
 }
 
-TEST(PlainRaft, election_version_passes_the_first_level) { expect_passes_levels("election", {1}); }
-
-TEST(PlainRaft, safety_version_passes_the_levels_of_figure_2) {
-  expect_passes_levels("safety", {1, 2, 3, 4, 5, 6, 7, 8, 11, 12, 13, 14});
+TEST(PlainRaft, election_version_passes_the_first_level) {
+  expect_passes_levels(version("election"), {1});
 }
 
-// Level 10 limits the bytes sent, which takes an optimization: not resending entries in flight.
-TEST(PlainRaft, final_version_passes_the_scenario_levels) {
-  expect_passes_levels("membership", {1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 13, 14, 15});
+TEST(PlainRaft, safety_version_passes_the_levels_of_figure_2) {
+  expect_passes_levels(version("safety"), {1, 2, 3, 4, 5, 6, 7, 8, 11, 12, 13, 14});
+}
+
+// With own_node_type, the fuzzer of level 16 treats the server exactly like a reader's class.
+TEST(PlainRaft, final_version_passes_levels_1_to_16_except_10) {
+  expect_passes_levels(own_node_type(version("membership").make),
+                       {1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 13, 14, 15, 16});
+}
+
+TEST(PlainRaft, final_version_sends_too_many_bytes_for_level_10) {
+  const LevelVerdict verdict = run_level(own_node_type(version("membership").make), 10);
+  const LevelFailure failure = verdict.failure.value_or(LevelFailure{});
+  EXPECT_TRUE(failure.run.ends_with("04-burst.raft")) << failure.run;
+  EXPECT_TRUE(failure.report.contains("bytes; the limit is")) << failure.report;
+}
+
+TEST(PlainRaft, final_version_with_pipelining_passes_levels_1_to_16) {
+  expect_passes_levels(own_node_type(make_pipelined),
+                       {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16});
 }
 
 TEST(PlainRaft, final_version_passes_the_fuzzer) {
