@@ -1,6 +1,7 @@
 #include "tutor/answer_sheet.h"
 
 #include <algorithm>
+#include <cctype>
 #include <optional>
 #include <utility>
 
@@ -65,6 +66,40 @@ std::string without_mark(std::string_view comment) {
   return std::string(comment.substr(std::min(comment.find_first_not_of("# "), comment.size())));
 }
 
+// The length of "QUESTION =" at the start of `text`, ignoring case and whitespace; 0 if absent.
+std::size_t question_length(std::string_view text, const std::string& question) {
+  const auto lowercase = [](char one) { return std::tolower(static_cast<unsigned char>(one)); };
+  std::size_t at = 0;
+  for (const char expected : question + "=") {
+    if (expected == ' ') continue;
+    at = text.find_first_not_of(at == 0 ? " \t" : " \t\n", at);
+    if (at == std::string_view::npos || lowercase(text[at]) != lowercase(expected)) return 0;
+    ++at;
+  }
+  return at;
+}
+
+// Removes the longest of the questions that `text` starts with, and returns it, or null.
+const Answer* take_question(std::string_view& text, std::span<const Answer> questions) {
+  const Answer* found = nullptr;
+  std::size_t longest = 0;
+  for (const Answer& one : questions) {
+    if (const std::size_t length = question_length(text, one.question); length > longest) {
+      found = &one;
+      longest = length;
+    }
+  }
+  text.remove_prefix(longest);
+  return found;
+}
+
+// Removes the first line of `text`, and returns it trimmed.
+std::string_view take_line(std::string_view& text) {
+  const std::string_view line = text.substr(0, text.find('\n'));
+  text.remove_prefix(std::min(line.size() + 1, text.size()));
+  return trimmed(line);
+}
+
 }  // namespace
 
 std::vector<Question> questions_of(std::string_view sheet) {
@@ -90,17 +125,25 @@ std::vector<Question> questions_of(std::string_view sheet) {
 }
 
 std::vector<Answer> answers_of(std::string_view sheet, std::span<const Answer> questions) {
+  const std::string text = with_ascii_punctuation(sheet);
   std::vector<Answer> answers;
-  for (const std::string_view whole : lines_of(sheet)) {
-    const std::string_view line = trimmed(whole);
-    if (line.empty() || line.starts_with('#')) continue;
-    const auto known = std::ranges::find_if(questions, [&](const Answer& one) {
-      return line.starts_with(one.question) && line.substr(one.question.size()).starts_with(" =");
-    });
-    const std::size_t equals = known == questions.end() ? line.rfind(" =") : known->question.size();
-    if (equals == std::string_view::npos) continue;
-    answers.push_back({.question = std::string(trimmed(line.substr(0, equals))),
-                       .text = std::string(trimmed(line.substr(equals + 2)))});
+  bool below_answer = false;
+  for (std::string_view rest = text; !rest.empty();) {
+    const Answer* known = take_question(rest, questions);
+    const std::string_view line = take_line(rest);
+    const std::size_t equals = line.rfind(" =");
+    if (known != nullptr) {
+      answers.push_back({.question = known->question, .text = std::string(line)});
+      below_answer = true;
+    } else if (line.empty() || line.starts_with('#')) {
+      below_answer = false;
+    } else if (equals != std::string_view::npos) {
+      answers.push_back({.question = std::string(trimmed(line.substr(0, equals))),
+                         .text = std::string(trimmed(line.substr(equals + 2)))});
+      below_answer = true;
+    } else if (below_answer) {
+      answers.back().continuation += " " + std::string(line);
+    }
   }
   return answers;
 }

@@ -40,13 +40,16 @@ struct Question {
 struct Answer {
   std::string question = {};
   std::string text = {};
+  /// The lines directly below: the rest of a wrapped answer, or the reader's notes.
+  std::string continuation = {};
 };
 
 /// The questions of a sheet that nobody has answered yet, in order.
 std::vector<Question> questions_of(std::string_view sheet);
 
 /// The answers of a sheet, in order. What is no line of the known `questions` is split at its last
-/// ` =`; so a question may have an equals sign, and an answer as well.
+/// ` =`; so a question may have an equals sign, and an answer as well. A known question is
+/// recognized regardless of case, spacing and line breaks.
 std::vector<Answer> answers_of(std::string_view sheet, std::span<const Answer> questions = {});
 
 }  // namespace raft::tutor

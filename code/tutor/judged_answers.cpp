@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "tutor/answer_notation.h"
 #include "tutor/words.h"
 
 namespace raft::tutor {
@@ -20,14 +21,6 @@ bool names_command(std::string_view text) {
     if (text[at] == '=' && is_letter(text[at - 1]) && is_letter(text[at + 1])) return true;
   }
   return false;
-}
-
-// "3:x=1"
-bool names_term(std::string_view text) {
-  return std::ranges::any_of(words_of(text), [](std::string_view word) {
-    const std::size_t colon = word.find(':');
-    return colon + 1 < word.size() && is_number(word.substr(0, colon));
-  });
 }
 
 // ---- choices
@@ -48,28 +41,29 @@ std::string chosen(const Choices& choices, std::string_view answer) {
 }
 
 std::string listed(const Choices& choices) {
-  std::string list = "answer ";
+  std::string list = "Answer ";
   for (std::size_t i = 0; i < choices.size(); ++i) {
     list += (i == 0 ? "" : i + 1 == choices.size() ? " or " : ", ") + choices[i].answer();
   }
   return list;
 }
 
-std::string wrong_choice(std::string_view answer, const Choices& choices) {
-  const std::string means = plain(chosen(choices, answer));
+std::string wrong_choice(std::string_view answer, std::string_view normalized,
+                         const Choices& choices) {
+  const std::string means = plain(chosen(choices, normalized));
   const bool offered = std::ranges::any_of(
       choices, [&](const Choice& choice) { return plain(choice.answer()) == means; });
-  return offered ? "" : fmt::format("'{}' is not offered: {}.", answer, listed(choices));
+  return offered ? "" : fmt::format("'{}' isn't one of the choices. {}.", answer, listed(choices));
 }
 
 // ---- forms
 
 // Whether it is this answer, in the form of it or, where a number is right, among words: "two
 // servers".
-bool means(std::string_view answer, std::string_view right) {
+bool means(std::string_view answer, std::string_view right, std::string_view question) {
   const std::string said = plain(answer);
   if (said == plain(right)) return true;
-  if (!is_number(plain(right))) return false;
+  if (!is_number(plain(right)) || qualifies_number(answer, question)) return false;
   std::vector<std::string_view> words = words_of(said);
   if (std::ranges::any_of(words, is_server)) return false;
   std::erase_if(words, [](std::string_view word) { return !is_number(word); });
@@ -77,30 +71,28 @@ bool means(std::string_view answer, std::string_view right) {
 }
 
 // What is wrong with the form of an answer that is not one of several choices, or "".
-std::string wrong_form(std::string_view answer, std::string_view right_answer) {
-  const std::string right = plain(right_answer);
-  const std::string mine = plain(answer);
+std::string wrong_form(std::string_view answer, std::string_view normalized,
+                       const AnswerContext& context) {
+  const std::string right = plain(context.solution);
+  const std::string mine = plain(normalized);
   const auto said = words_of(mine);
-  const auto any = [&](auto is) { return std::ranges::any_of(said, is); };
+  const bool servers = !said.empty() && std::ranges::all_of(said, is_server);
   if ((right == "yes" || right == "no") && mine != "yes" && mine != "no") {
-    return fmt::format("'{}': is it yes or no?", answer);
+    return fmt::format("Expected yes or no, but got '{}'.", answer);
   }
-  if (is_server(right.substr(0, right.find(' '))) &&
-      !any([](std::string_view word) { return is_server(word) || word == "0"; })) {
-    return fmt::format("'{}' names no server. They are named like this: S1 S2.", answer);
+  if (expects_servers(context)) {
+    if (servers || mine == "0") return "";
+    return fmt::format("Expected servers, written like S1 S2, but got '{}'.", answer);
   }
-  const bool nobody = right == "0" && std::ranges::all_of(said, is_server);
-  if (is_number(right) && !nobody && !any(is_number)) {
-    return fmt::format("'{}' is not a number.", answer);
+  if (is_number(right) && !is_number(mine) && !(right == "0" && servers)) {
+    const std::string_view unit = time_unit(context.question);
+    const std::string_view of = unit.empty() ? "" : unit == "ms" ? " of ms" : " of seconds";
+    return fmt::format("Expected a whole number{}, but got '{}'.", of, answer);
   }
-  if (!names_command(right)) return "";
-  if (!names_command(mine) && mine != "0") {
-    return fmt::format("'{}' names no command. They are named like this: x=1.", answer);
+  if (names_command(right) && !std::ranges::all_of(said, names_command) && mine != "0") {
+    return fmt::format("Expected commands, written like x=1 y=2, but got '{}'.", answer);
   }
-  return names_term(answer)
-             ? fmt::format("'{}': name a command without the term of its entry, like this: x=1.",
-                           answer)
-             : "";
+  return "";
 }
 
 // ---- one question
@@ -118,7 +110,7 @@ std::vector<std::string> allowed_by(std::string_view solution) {
 }
 
 std::string reply_to(const Answer& answer, const std::string& meant, const Key& key) {
-  std::string says = fmt::format("Look at {} again.", key.shown);
+  std::string says = "Go through it again, or ask for a hint.";
   for (const Reply& reply : key.replies) {
     if (reply.question != answer.question) continue;
     if (plain(reply.answer) == plain(meant)) {
@@ -127,7 +119,14 @@ std::string reply_to(const Answer& answer, const std::string& meant, const Key& 
     }
     if (reply.answer == "else") says = reply.says;
   }
-  return fmt::format("'{}' is not what {} shows. {}", answer.text, key.shown, says);
+  return fmt::format("'{}' doesn't match {}. {}", answer.text, key.shown, says);
+}
+
+// All the text in which the exercise's commands appear.
+std::string command_mentions(const Key& key) {
+  std::string text = key.solution + "\n" + key.sheet;
+  for (const Reply& reply : key.replies) text += "\n" + reply.answer + "\n" + reply.says;
+  return text;
 }
 
 std::string what_is_wrong(const Answer& answer, const Answer& right, const Choices& choices,
@@ -135,12 +134,41 @@ std::string what_is_wrong(const Answer& answer, const Answer& right, const Choic
   if (answer.text.empty()) return std::string(not_answered);
   const std::vector<std::string> allowed = allowed_by(right.text);
   const std::string meant = chosen(choices, allowed_by(answer.text).front());
-  if (std::ranges::any_of(allowed, [&](const std::string& one) { return means(meant, one); })) {
-    return "";
+  const AnswerContext context{.question = right.question,
+                              .solution = allowed.front(),
+                              .choices = choices,
+                              .commands = command_mentions(key)};
+  const std::string normalized = normalize_answer(answer.text, context);
+  // The answer also counts as typed, so normalization never makes a correct answer wrong.
+  const auto matches = [&](const std::string& one) {
+    return means(meant, one, right.question) || plain(normalized) == plain(one);
+  };
+  if (std::ranges::any_of(allowed, matches)) return "";
+  const std::string form = choices.empty() ? wrong_form(answer.text, normalized, context)
+                                           : wrong_choice(answer.text, normalized, choices);
+  return form.empty() ? reply_to(answer, chosen(choices, normalized), key) : form;
+}
+
+// An answer may continue on the lines below its question. Those lines are ignored if the first
+// line is correct by itself, because they may be the reader's notes.
+std::string check_with_continuation(const Answer& answer, const Answer& right,
+                                    const Choices& choices, const Key& key) {
+  std::string wrong = what_is_wrong(answer, right, choices, key);
+  if (wrong.empty() || answer.continuation.empty()) return wrong;
+  const std::string whole = answer.text + answer.continuation;
+  return what_is_wrong({.question = answer.question, .text = std::string(trimmed(whole))}, right,
+                       choices, key);
+}
+
+// The first answer to this question. If the file repeats the question, blank copies are skipped.
+const Answer* find_answer(const std::vector<Answer>& answers, std::string_view question) {
+  const Answer* found = nullptr;
+  for (const Answer& answer : answers) {
+    if (answer.question != question) continue;
+    found = &answer;
+    if (!answer.text.empty() || !answer.continuation.empty()) break;
   }
-  const std::string form = choices.empty() ? wrong_form(answer.text, allowed.front())
-                                           : wrong_choice(answer.text, choices);
-  return form.empty() ? reply_to(answer, chosen(choices, answer.text), key) : form;
+  return found;
 }
 
 }  // namespace
@@ -151,13 +179,14 @@ std::vector<JudgedAnswer> judged_answers(std::string_view mine, const Key& key) 
   const std::vector<Question> sheet = questions_of(key.sheet);
   std::vector<JudgedAnswer> judged;
   for (const Answer& right : solution) {
-    const auto answer = std::ranges::find(answers, right.question, &Answer::question);
+    const Answer* answer = find_answer(answers, right.question);
     const auto asked = std::ranges::find(sheet, right.question, &Question::text);
+    const Choices choices = asked == sheet.end() ? Choices() : asked->choices;
     judged.push_back({right.question,
-                      answer == answers.end()
-                          ? "the question is gone from your file; 'reset' brings it back"
-                          : what_is_wrong(*answer, right,
-                                          asked == sheet.end() ? Choices() : asked->choices, key)});
+                      answer == nullptr
+                          ? "This question is missing from your file, or its text has changed. "
+                            "Copy it from here, followed by ' = ' and your answer."
+                          : check_with_continuation(*answer, right, choices, key)});
   }
   return judged;
 }

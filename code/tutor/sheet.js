@@ -16,13 +16,20 @@ export function answered(sheet, answers) {
 
 /** What stands behind the questions of `sheet` in `mine`; '' where nothing does. */
 export function answersIn(mine, sheet) {
-  const lines = mine.split('\n');
   return sheet
     .split('\n')
     .map((line) => line.trimEnd())
     .filter(isQuestion)
-    .map((question) => {
-      const line = lines.find((one) => one.startsWith(question)) ?? question;
-      return line.slice(question.length).trim();
-    });
+    .map((question) => answerPattern(question).exec(mine)?.[1].trim() ?? '');
+}
+
+/**
+ * Matches a question and its answer. A file imported from the terminal may differ from the sheet
+ * in case, spacing and line breaks, as in answer_sheet.cpp.
+ * @param {string} question
+ */
+function answerPattern(question) {
+  const characters = [...question.replaceAll(' ', '')];
+  const escaped = characters.map((one) => (one === "'" ? "['’]" : one.replace(/\W/, '\\$&')));
+  return new RegExp(`^\\s*${escaped.join('\\s*')}(.*\\S.*)`, 'im');
 }

@@ -61,6 +61,30 @@ std::vector<std::string_view> words_of(std::string_view text) {
   return words;
 }
 
+std::string with_ascii_punctuation(std::string_view text) {
+  static constexpr auto replacements =
+      std::to_array<std::pair<std::string_view, std::string_view>>({
+          {"\r\n", "\n"},
+          {"\r", "\n"},
+          {"\ufeff", ""},   // byte order mark
+          {"\u200b", ""},   // zero-width space
+          {"\u00a0", " "},  // no-break space
+          {"\u202f", " "},  // narrow no-break space
+          {"\u3000", " "},  // full-width space
+          {"\uff1d", "="},  // full-width equals sign
+          {"\uff0c", ","},  // full-width comma
+          {"\u2013", "-"},
+          {"\u2014", "-"},
+          {"\u2018", "'"},
+          {"\u2019", "'"},
+          {"\u201c", "\""},
+          {"\u201d", "\""},
+      });
+  std::string ascii(text);
+  for (const auto& [from, to] : replacements) replace_all(ascii, from, to);
+  return ascii;
+}
+
 bool is_number(std::string_view word) {
   return !word.empty() && std::ranges::all_of(word, is_digit);
 }

@@ -42,23 +42,25 @@ TEST(AnAnswer, IsWrongWhereSomethingThatMattersIsMissing) {
 
 TEST(AnAnswer, ThatIsMissingIsToldApartFromAWrongOne) {
   EXPECT_EQ(wrong("", "1"), not_answered);
-  EXPECT_THAT(judged_answers("", {.solution = "q = 1"})[0].wrong, HasSubstr("gone from your file"));
+  EXPECT_THAT(judged_answers("", {.solution = "q = 1"})[0].wrong,
+              HasSubstr("missing from your file"));
 }
 
 TEST(AnAnswer, ThatIsWrongGetsItsOwnReply) {
   const std::vector<Reply> replies{{"q", "else", "Look at (B)."}, {"q", "S2", "S2 is down."}};
-  EXPECT_EQ(wrong("s2", "S1", "", replies), "'s2' is not what the run shows. S2 is down.");
-  EXPECT_EQ(wrong("S4", "S1", "", replies), "'S4' is not what the run shows. Look at (B).");
-  EXPECT_EQ(wrong("S4", "S1"), "'S4' is not what the run shows. Look at the run again.");
+  EXPECT_EQ(wrong("s2", "S1", "", replies), "'s2' doesn't match the run. S2 is down.");
+  EXPECT_EQ(wrong("S4", "S1", "", replies), "'S4' doesn't match the run. Look at (B).");
+  EXPECT_EQ(wrong("S4", "S1"),
+            "'S4' doesn't match the run. Go through it again, or ask for a hint.");
 }
 
 TEST(AnAnswer, ThatHasAnotherFormIsToldTheForm) {
-  EXPECT_THAT(wrong("1 3", "S1 S3"), HasSubstr("S1 S2"));
-  EXPECT_THAT(wrong("many", "2"), HasSubstr("not a number"));
-  EXPECT_THAT(wrong("S1 S2", "2"), HasSubstr("not a number"));
-  EXPECT_THAT(wrong("c", "x=1 y=7"), HasSubstr("no command"));
-  EXPECT_THAT(wrong("S1", "yes"), HasSubstr("yes or no?"));
-  EXPECT_THAT(wrong("3:x=1", "x=1"), HasSubstr("without the term of its entry"));
+  EXPECT_EQ(wrong("the leader", "S1 S3"),
+            "Expected servers, written like S1 S2, but got 'the leader'.");
+  EXPECT_EQ(wrong("many", "2"), "Expected a whole number, but got 'many'.");
+  EXPECT_THAT(wrong("S1 S2", "2"), HasSubstr("Expected a whole number"));
+  EXPECT_THAT(wrong("c", "x=1 y=7"), HasSubstr("Expected commands"));
+  EXPECT_THAT(wrong("S1", "yes"), HasSubstr("Expected yes or no"));
 }
 
 constexpr const char* two_choices = "# a: S3's messages\n# b: the silence of S3,\n#    S4 and S5\n";
@@ -68,13 +70,14 @@ TEST(AChoice, IsKnownByItsLetterAndByItsText) {
        {"b", "B)", "b: the silence of S3, S4 and S5", "(b)", "the silence of s3, s4 and s5"}) {
     EXPECT_EQ(wrong(said, "b", two_choices), "") << said;
   }
-  EXPECT_THAT(wrong("S3's messages", "b", two_choices), HasSubstr("not what the run shows"));
+  EXPECT_THAT(wrong("S3's messages", "b", two_choices), HasSubstr("doesn't match the run"));
 }
 
 TEST(AChoice, ThatIsNotOfferedIsNotCalledWrong) {
-  EXPECT_EQ(wrong("d", "b", two_choices), "'d' is not offered: answer a or b.");
-  EXPECT_THAT(wrong("a: the silence of S3", "b", two_choices), HasSubstr("is not offered"));
-  EXPECT_EQ(wrong("perhaps", "no", "# yes or no\n"), "'perhaps' is not offered: answer yes or no.");
+  EXPECT_EQ(wrong("d", "b", two_choices), "'d' isn't one of the choices. Answer a or b.");
+  EXPECT_THAT(wrong("a: the silence of S3", "b", two_choices), HasSubstr("one of the choices"));
+  EXPECT_EQ(wrong("perhaps", "no", "# yes or no\n"),
+            "'perhaps' isn't one of the choices. Answer yes or no.");
 }
 
 TEST(ASheet, SaysWhatItAsksAndWhatItOffers) {

@@ -12,6 +12,17 @@ test('answers stand behind their questions, and are found there again', () => {
   assert.deepEqual(answersIn(mine, sheet), ['no', 'S1 S2']);
 });
 
+test('answers are found in a file that was edited in the terminal', () => {
+  for (const mine of [
+    'Is it so=no\r\nwho answers x=2\t=  S1 S2 \r\n',
+    '  is it\nso = no\nwho answers x=2\n= S1 S2',
+    '# is it so = yes\nis it so =\nis it so = no\nwho answers x=2 = S1 S2\n',
+  ]) {
+    assert.deepEqual(answersIn(mine, sheet), ['no', 'S1 S2'], mine);
+  }
+  assert.deepEqual(answersIn('(a) is S3’s b? = c', "(A) is S3's b? =\n"), ['c']);
+});
+
 test('what nobody has answered is empty', () => {
   assert.equal(answered(sheet, ['', '']), sheet);
   assert.deepEqual(answersIn('', sheet), ['', '']);
