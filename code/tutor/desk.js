@@ -13,7 +13,7 @@ import { load } from '../drawing/load.js';
 import { forget, note, progressOf, today } from './progress.js';
 import { answered, answersIn } from './sheet.js';
 
-const signs = { right: ['✓', 'right'], wrong: ['✗', 'wrong'] };
+const signs = { right: ['✓', 'correct'], wrong: ['✗', 'incorrect'] };
 
 export class Desk {
   constructor(root, hints) {
@@ -37,7 +37,7 @@ export class Desk {
     }
     this.#show(progressOf(this.name).mine ?? this.starter);
     this.#showHints();
-    if (progressOf(this.name).solved) this.#say('Solved', 'You have solved this one.');
+    if (progressOf(this.name).solved) this.#say('Solved', 'You have already solved this exercise.');
   }
 
   #on(name, act) {
@@ -63,7 +63,7 @@ export class Desk {
 
   /** As it was before anything was written. */
   beginAnew() {
-    if (!confirm('Begin anew? What you have written here is then gone.')) return;
+    if (!confirm('Start over? This erases your work on this exercise.')) return;
     forget(this.name);
     this.#show(this.starter);
     this.#clear();
@@ -75,7 +75,7 @@ export class Desk {
 
   async check() {
     this.#clear();
-    this.#say('', 'One moment …');
+    this.#say('', 'Checking …');
     const verdict = await this.#judged();
     if (!verdict) return;
     this.#keep();
@@ -92,8 +92,8 @@ export class Desk {
       await this.#playground();
       return await globalThis.judgeExercise(this.exercise, this.mine);
     } catch (problem) {
-      console.warn(`The exercise cannot be judged here: ${problem.message}`);
-      this.#say('', 'This cannot be checked here. In the terminal it can: the commands are below.');
+      console.warn(`The exercise checker failed: ${problem.message}`);
+      this.#say('', 'The checker failed. Reload the page, or use the terminal commands below.');
       return null;
     }
   }
@@ -134,7 +134,7 @@ export class Desk {
       solution.querySelector('summary').focus();
       solution.scrollIntoView({ block: 'start' });
     };
-    return h('button', { type: 'button', click: open }, 'What it shows');
+    return h('button', { type: 'button', click: open }, 'Read the explanation');
   }
 
   /** The scenario in a playground, with the bug if there is one to catch. */
@@ -181,7 +181,7 @@ function fill(question, answer) {
   const text = question.querySelector('input[type=text]');
   if (text) text.value = answer;
   for (const choice of question.querySelectorAll('input[type=radio]')) {
-    choice.checked = choice.value === answer;
+    choice.checked = choice.value.toLowerCase() === answer.toLowerCase();
   }
 }
 
@@ -190,7 +190,7 @@ function fill(question, answer) {
 function headline({ solved, remarks }, left) {
   if (left.length) return '';
   const right = remarks.filter(({ kind }) => kind === 'right').length;
-  return solved ? 'All answers are right.' : `${right} of ${remarks.length} answers are right.`;
+  return solved ? 'All answers are correct.' : `${right} of ${remarks.length} answers are correct.`;
 }
 
 const sign = (kind) => h('span', { role: 'img', 'aria-label': signs[kind][1] }, signs[kind][0]);

@@ -21,31 +21,40 @@ const NodeType* right_node(std::string_view name) {
 
 Verdict hunt(const ReadersFile& mine, std::string_view node, std::string_view bug) {
   const auto scenario = parse_scenario(mine.text, mine.name);
-  if (!scenario) return not_yet("The scenario cannot be read:", told(scenario.error()));
+  if (!scenario) return not_yet("Your scenario has a syntax error:", told(scenario.error()));
   if (std::string refused = too_long(*scenario); !refused.empty()) return not_yet(refused);
   const ScenarioRun right = run_on(*scenario, right_node(node));
   if (!right.passed()) {
-    return not_yet("The right node fails your scenario, and it should pass:", told(right, mine));
+    return not_yet(
+        "Your scenario must pass on the correct implementation, but it fails there. Fix this "
+        "first:",
+        told(right, mine));
   }
   const ScenarioRun wrong = run_on(*scenario, &find_bug(bug).value()->node);
   if (wrong.passed()) {
     return not_yet(
-        "The right node passes. The node with the bug passes as well: it gets away. Make its "
-        "mistake matter, and say with 'expect' what must hold.");
+        "Your scenario passes on both implementations, but it must fail on the buggy one. Create a "
+        "situation that triggers the bug. If no invariant catches it, add an 'expect' statement "
+        "for the correct behavior.");
   }
   std::vector<Remark> says = told(wrong, mine, fmt::format(" --bug {}", bug));
   if (wrong.failures().empty()) {
     return not_yet(
-        "The right node passes. The node with the bug takes another course, so that your story "
-        "cannot be told on it, but nothing that you demand is missed. Say with 'expect' what must "
-        "hold, and 'try' where a statement may fail:",
+        "Your scenario passes on the correct implementation. On the buggy one, a statement can't "
+        "be carried out, but no invariant or 'expect' fails, so the bug isn't caught. Put 'try' "
+        "before that statement, and add an 'expect' for the correct behavior:",
         std::move(says));
   }
   if (wrong.undecided()) {
-    return not_yet("The right node passes. What the node with the bug does could not be decided:",
-                   std::move(says));
+    return not_yet(
+        "Your scenario passes on the correct implementation, but the check of the buggy one was "
+        "inconclusive. Try a shorter scenario:",
+        std::move(says));
   }
-  Verdict verdict = not_yet("The right node passes, and the bug is caught:", std::move(says));
+  Verdict verdict = not_yet(
+      "You caught the bug. Your scenario passes on the correct implementation and fails on the "
+      "buggy one:",
+      std::move(says));
   verdict.solved = true;
   return verdict;
 }

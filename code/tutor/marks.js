@@ -16,14 +16,14 @@ const nameOf = (card) =>
 /** Marks what is done, now and whenever it changes. */
 export function markWhatIsDone() {
   const count = h('p', { class: 'exercise-count', role: 'status' });
-  cards()[0]?.before(count);
   const keeping = document.querySelector('.exercise-keeping');
+  (keeping ?? cards()[0])?.before(count);
   const buttons = keeping && new Keeping(keeping);
   const mark = () => {
     const all = everything();
     for (const card of cards()) markOne(card, all[nameOf(card)]);
     const done = cards().filter((card) => all[nameOf(card)]?.solved).length;
-    count.textContent = done ? `${done} of ${cards().length} exercises are solved.` : '';
+    count.textContent = done ? `${done} of ${cards().length} exercises solved.` : '';
     buttons?.show(Object.keys(all).length > 0);
   };
   mark();
@@ -33,7 +33,7 @@ export function markWhatIsDone() {
 }
 
 function markOne(card, { solved, mine, hints } = {}) {
-  const says = solved ? '✓ solved' : mine || hints ? 'begun' : '';
+  const says = solved ? '✓ solved' : mine || hints ? 'started' : '';
   card.classList.toggle('is-solved', Boolean(solved));
   card.querySelector('.exercise-mark')?.remove();
   if (says) card.querySelector('a').after(h('span', { class: 'exercise-mark' }, says));
@@ -48,12 +48,12 @@ class Keeping {
       change: () => this.#take(),
     });
     const button = (text, click) => h('button', { type: 'button', click }, text);
-    this.save = button('Save as a file', () =>
+    this.save = button('Export progress', () =>
       download('raft-exercises.json', asFile(everything())),
     );
-    this.forget = button('Forget all of it', () => this.#forget());
+    this.forget = button('Clear progress', () => this.#forget());
     this.says = h('p', { role: 'status' });
-    const bring = button('Take in a file', () => this.file.click());
+    const bring = button('Import progress', () => this.file.click());
     root.append(h('p', { class: 'desk-buttons' }, this.save, bring, this.forget), this.says);
     root.append(this.file);
   }
@@ -70,13 +70,13 @@ class Keeping {
     if (exercises) takeIn(exercises);
     const count = Object.keys(exercises ?? {}).length;
     this.says.textContent = exercises
-      ? `Taken in: what the file says of ${count} exercises.`
-      : 'This file does not say what was done: it is none that this page or the tutor has written.';
+      ? `Imported your progress on ${count} ${count === 1 ? 'exercise' : 'exercises'}.`
+      : 'That is not a progress file. Use one from "Export progress" or "./learn exercise export".';
   }
 
   #forget() {
-    if (!confirm('Forget all that you have done and written in these pages?')) return;
+    if (!confirm('Erase all your answers, scenarios and progress from this browser?')) return;
     forget();
-    this.says.textContent = 'All of it is forgotten.';
+    this.says.textContent = 'Your progress was cleared.';
   }
 }

@@ -32,9 +32,8 @@ std::vector<Remark> end_of(const BrokenRule& rule) {
   ensure(violation && violation->invariant == rule.breaks,
          "an exercise says which invariant its run breaks without the rule");
   std::vector<Remark> remarks{
-      {.says = fmt::format("Without {}, {} is broken, by a step of {}:", rule.without,
-                           violation->invariant,
-                           violation->server ? to_string(*violation->server) : "nobody")}};
+      {.says = fmt::format("Without {}, {} is violated{}:", rule.without, violation->invariant,
+                           violation->server ? " by " + to_string(*violation->server) : "")}};
   for (const std::string& fact : violation->facts) {
     remarks.push_back({.kind = Remark::Kind::item, .says = fact});
   }
@@ -49,7 +48,8 @@ Verdict read(std::string_view mine, const Key& key) {
 
 Verdict predicted(std::string_view mine, const Key& key, const BrokenRule& rule) {
   const std::vector<JudgedAnswer> answers = judged_answers(mine, key);
-  Verdict open = not_yet("Predict first. The run waits until all your answers are in; still open:");
+  Verdict open = not_yet(
+      "Predict first. You'll see the run without the rule after you answer these questions:");
   for (const auto& [question, wrong] : answers) {
     if (wrong == not_answered) {
       open.remarks.push_back({.kind = Remark::Kind::item, .says = question});

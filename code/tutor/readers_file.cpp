@@ -31,8 +31,10 @@ std::string too_long(const Scenario& scenario) {
   for (const Statement& statement : scenario.statements) {
     const VirtualTime time = longest(statement.action);
     if (time > left) {
-      return fmt::format("Too much time passes in line {}. {} minutes are enough here.",
-                         statement.line, enough.count());
+      return fmt::format(
+          "Line {}: the scenario exceeds the limit of {} simulated minutes. Use shorter times in "
+          "your 'run' statements.",
+          statement.line, enough.count());
     }
     left -= time;
   }

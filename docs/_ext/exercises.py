@@ -19,6 +19,7 @@ those of Part I, or with a number behind it those that this chapter teaches.
 import json
 import sys
 from html import escape
+from itertools import groupby
 from pathlib import Path
 
 from docutils import nodes
@@ -30,7 +31,7 @@ sys.path.insert(0, str(ROOT / "exercises/tutor"))
 
 import figures  # noqa: E402
 import own_raft  # noqa: E402
-from exercise import KINDS, BadExercise, all_exercises, load  # noqa: E402
+from exercise import KINDS, BadExercise, all_exercises, chapter_name, load  # noqa: E402
 from made_into import builder  # noqa: E402
 from playground import is_live  # noqa: E402
 from program import questions_of  # noqa: E402
@@ -95,7 +96,7 @@ class Help(SphinxDirective):
             box += questions
         for number, hint in enumerate(exercise.hints(), 1):
             box += folded(f"Hint {number}", self.parsed(hint), "exercise-hint")
-        box += folded("The solution, and what it shows", self.solution(exercise),
+        box += folded("Solution and explanation", self.solution(exercise),
                       "exercise-solution")
         return [box]
 
@@ -117,15 +118,18 @@ def literal(file):
 
 def about(exercise):
     chapter = f"/chapters/{exercise.chapter}/chapter.md"
-    return (f"*{facts(exercise)}; to {KINDS[exercise.kind]}.*\n\n"
-            f"Taught in [chapter {int(exercise.chapter[:2])}]({chapter}), \"{exercise.section}\"."
+    return (f"*{facts(exercise)}. Your task is to {KINDS[exercise.kind]}.*\n\n"
+            f"See \"{exercise.section}\" in [chapter {int(exercise.chapter[:2])}]({chapter})."
             f"{homes(exercise)}")
 
 
 def in_terminal(exercise):
-    return (f"In the terminal:\n\n```text\n./learn exercise start {exercise.number}\n"
+    return (f"To do this exercise in a terminal:\n\n"
+            f"```text\n./learn exercise start {exercise.number}\n"
             f"./learn exercise watch {exercise.number}\n```\n\n"
-            f"You work in `my/{exercise.name}/{exercise.file}`.")
+            + ("The first command tells you which file to edit." if exercise.is_judged_anywhere else
+               f"The first command creates `my/{exercise.name}/{exercise.file}` for you to edit.")
+            + " The second checks your work every time you save.")
 
 
 def homes(exercise):
@@ -133,7 +137,7 @@ def homes(exercise):
     found = homes_of_types(exercise.starter) if exercise.in_cpp else {}
     told = [", ".join(f"`{name}`" for name in names) + f" in `{header}`"
             for header, names in found.items()]
-    return " To look up: " + "; ".join(told) + "." if told else ""
+    return " Your file uses " + "; ".join(told) + "." if told else ""
 
 
 # ---- the desk (code/tutor/desk.js)
@@ -149,9 +153,9 @@ def desk(exercise, up):
 <form>
 {place_to_write(exercise) if plays else "".join(map(question, questions_of(exercise.starter)))}
 <p class="desk-buttons"><button class="desk-check">Check</button>
-<button type="button" class="desk-hint">A hint</button>
-{'<button type="button" class="desk-play">Play it</button>' if plays else ""}
-<button type="button" class="desk-anew">Begin anew</button></p>
+<button type="button" class="desk-hint">Hint</button>
+{'<button type="button" class="desk-play">Play</button>' if plays else ""}
+<button type="button" class="desk-anew">Start over</button></p>
 </form>
 <div class="desk-says" role="status" tabindex="-1"></div>
 </div>"""
@@ -204,10 +208,20 @@ class List(SphinxDirective):
 
     def run(self):
         listing = [raw('<div class="exercise-keeping"></div>')]
-        for exercise in all_exercises():
-            self.env.note_dependency(str(exercise.folder / "exercise.toml"))
-            listing.append(card(self.env, exercise))
+        for chapter, exercises in groupby(all_exercises(), lambda exercise: exercise.chapter):
+            listing.append(self.section(chapter, exercises))
         return listing
+
+    def section(self, chapter, exercises):
+        """A heading that appears in the page's table of contents, and the chapter's cards."""
+        self.env.note_dependency(str(ROOT / "chapters" / chapter / "chapter.md"))
+        number = int(chapter[:2])
+        section = nodes.section(ids=[f"chapter-{number}"])
+        section += nodes.title(text=f"Chapter {number}: {chapter_name(chapter)}")
+        for exercise in exercises:
+            self.env.note_dependency(str(exercise.folder / "exercise.toml"))
+            section += card(self.env, exercise)
+        return section
 
 
 class OwnRaftLevels(SphinxDirective):
@@ -235,9 +249,9 @@ class OwnRaftLevels(SphinxDirective):
     def demand(self, level):
         chapter = next((ROOT / "chapters").glob(f"{level.chapter:02}-*")).name
         runs = [file.stem[3:] for file in sorted(level.folder.glob("*.raft"))]
-        named = ", ".join(f"`{run}`" for run in runs) or "drawn by chance, from seed 1 on"
-        return (f"{level.demands}\n\n*{level.points} points; taught by "
-                f"[chapter {level.chapter}](/chapters/{chapter}/chapter.md). Its runs:* {named}.")
+        named = ", ".join(f"`{run}`" for run in runs) or "generated at random, starting from seed 1"
+        return (f"{level.demands}\n\n*{level.points} points; see "
+                f"[chapter {level.chapter}](/chapters/{chapter}/chapter.md). Scenarios:* {named}.")
 
     def parsed(self, markdown):
         place = nodes.container()

@@ -18,9 +18,13 @@ def export(exercises, book, word):
     done = {e.name: facts_of(e, book.of(e)) for e in exercises if book.of(e).started}
     text = json.dumps({HEADING: 1, "exercises": done}, ensure_ascii=False, indent=1)
     file.write_text(text + "\n", encoding="utf-8")
-    print(f"{file} says what you have done in {len(done)} exercises. The page of the exercises "
-          "takes it in.")
+    print(f"Exported your progress on {counted(len(done))} to {file}.\n"
+          "To load it in the browser, use \"Import progress\" on the Exercises page.")
     return 0
+
+
+def counted(exercises):
+    return f"{exercises} exercise" + ("" if exercises == 1 else "s")
 
 
 def facts_of(exercise, progress):
@@ -33,27 +37,28 @@ def facts_of(exercise, progress):
 def import_(exercises, book, word):
     """Takes in what was done elsewhere. Nothing that was done here is lost."""
     if not word:
-        raise Refused("which file? e.g. ./learn exercise import ~/Downloads/raft-exercises.json")
+        raise Refused("'import' needs a file, as in './learn exercise import raft-exercises.json'")
     done = read(Path(word))
     known = [e for e in exercises if e.name in done]
     give_compile_flags()
     for exercise in known:
         take_in(exercise, book, done[exercise.name])
     solved = sum(bool(book.of(e).solved) for e in known)
-    print(f"Taken in: {len(known)} exercises, of which {solved} are solved.")
+    print(f"Imported your progress on {counted(len(known))} ({solved} solved).")
     return 0
 
 
 def read(file):
     try:
-        said = json.loads(file.read_text(encoding="utf-8"))
+        said = json.loads(text_of(file))
         if said[HEADING] == 1:
             return dict(said["exercises"])
     except OSError as problem:
         raise Refused(f"{file}: {problem.strerror}")
     except (ValueError, KeyError, TypeError):
         pass
-    raise Refused(f"{file} does not say what was done: it is none that the book's page has written")
+    raise Refused(f"{file} isn't a progress file; create one with \"Export progress\" on the "
+                  "Exercises page")
 
 
 def take_in(exercise, book, facts):
@@ -73,6 +78,6 @@ def write(file, text):
     if file.exists() and text_of(file) == text:
         return
     if file.exists():
-        print(f"What you wrote is kept in {set_aside(file).name}")
+        print(f"Your previous file was saved as {set_aside(file).name}")
     file.parent.mkdir(parents=True, exist_ok=True)
     file.write_text(text, encoding="utf-8")

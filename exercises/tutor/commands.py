@@ -5,7 +5,7 @@ import shutil
 import time
 
 import own_raft
-from exercise import KINDS, MEDALS, ROOT, set_aside
+from exercise import KINDS, MEDALS, ROOT, chapter_name, set_aside
 from hints import give_hint, help_with
 from look import page, rule, style, width, working, wrapped
 from program import CannotTell, text_of
@@ -26,17 +26,18 @@ def find(exercises, book, word):
     if not word:
         found = current(exercises, book)
         if not found:
-            raise Refused("All exercises are solved. 'check' tries them all again.")
+            raise Refused("you have solved every exercise; './learn exercise check' rechecks them")
         return found
     exact = [e for e in exercises if word in (e.number, e.name, e.folder.name)]
     near = exact or [e for e in exercises if word.strip("/") in e.name]
     if not near:
-        raise Refused(f"there is no exercise '{word}'{nearest_exercise(word, exercises)}; "
-                      "'./learn exercise list' shows all")
+        raise Refused(f"unknown exercise '{word}'{nearest_exercise(word, exercises)}; "
+                      "'./learn exercise list' lists them all")
     if len(near) > 1:
         some = [f"{e.number} ({e.folder.name[3:]})" for e in near[:5]]
-        raise Refused(f"'{word}' could be " + ", ".join(some)
-                      + (f" and {len(near) - 5} others" if len(near) > 5 else ""))
+        raise Refused(f"'{word}' matches several exercises: " + ", ".join(some)
+                      + (f" and {len(near) - 5} more" if len(near) > 5 else "")
+                      + "; give the exercise's number")
     return near[0]
 
 
@@ -70,21 +71,20 @@ def current(exercises, book):
 def list_all(exercises, book, _word):
     now = current(exercises, book)
     done = count_solved(exercises, book)
-    print(style(f"{done} of {len(exercises)} exercises are solved.", "bold"))
+    print(style(f"{done} of {len(exercises)} exercises solved.", "bold"))
     for chapter in chapters_of(exercises):
         print("\n" + rule(chapter_title(chapter)))
         for e in (e for e in exercises if e.chapter == chapter):
             print(line_of(e, book.of(e), e is now))
     if now:
-        begins = "shows it again" if book.of(now).started else "begins it"
-        print("\n" + wrapped(f"▸ {now.number} is the next one. './learn exercise start' {begins}; "
-                             "'./learn exercise watch' tries it again each time you save."))
+        print("\n" + wrapped(f"▸ {now.number} is next. Run './learn exercise start' to see the "
+                             "task, or './learn exercise watch' to check it every time you save."))
     print("\n" + own_raft.line_in_list(book))
     return 0
 
 
 def chapter_title(chapter):
-    return f"{int(chapter[:2])} {chapter[3:].capitalize()}"
+    return f"{int(chapter[:2])} {chapter_name(chapter)}"
 
 
 def line_of(exercise, progress, is_next):
@@ -104,24 +104,27 @@ def line_of(exercise, progress, is_next):
 def show(exercise, keys=False):
     print(rule(f"{exercise.number}  {exercise.title}"))
     print(style(wrapped(f"{exercise.kind}: {KINDS[exercise.kind]}"), "dim"))
-    taught = f"taught in chapter {int(exercise.chapter[:2])}, \"{exercise.section}\""
-    print(style(wrapped(f"difficulty {exercise.difficulty}; about {exercise.minutes} minutes; "
+    taught = f"see chapter {int(exercise.chapter[:2])}, \"{exercise.section}\""
+    print(style(wrapped(f"Difficulty {exercise.difficulty}; about {exercise.minutes} minutes; "
                         f"{taught}"), "dim"))
     print("\n" + page(exercise.goal()))
     print_homes(exercise)
+    if exercise.kind in ("read", "break"):
+        print("\n" + wrapped("The questions are in the file below. Write each answer after the "
+                             "`=` at the end of its line."))
     file = style(str(exercise.mine.relative_to(ROOT)), "bold")
     if keys:
-        print(f"\nEdit  {file}\nEach time you save, it is tried.")
+        print(f"\nEdit   {file}\nThe tutor checks the file every time you save it.")
     else:
-        print(f"\nEdit  {file}"
-              f"\nTry   ./learn exercise run {exercise.number}     (or: watch, hint, reset)")
+        print(f"\nEdit   {file}"
+              f"\nCheck  ./learn exercise run {exercise.number}     (or: watch, hint, reset)")
 
 
 def print_homes(exercise):
     """Where the types and functions live that the reader's file uses."""
     homes = homes_of_types(exercise.starter) if exercise.in_cpp else {}
     if homes:
-        print("\nTo look up:")
+        print("\nYour file uses these declarations:")
     for header, names in homes.items():
         print(style(f"  {', '.join(names)}: {header}", "dim"))
 
@@ -166,15 +169,15 @@ def attempt(exercise, book, exercises, keys=False, sanitize=False):
     """Tries the reader's file and says what came of it; whether it is solved. With `keys` it says
     which key to press next, and not which command to type."""
     began = time.monotonic()
-    with working("trying ..."):
+    with working("checking ..."):
         found = verdict(exercise, sanitize=sanitize)
     took = style(f"{time.monotonic() - began:.1f} s", "dim")
     remember(exercise, found.failed)
     if not found.solved:
         print(style("Not yet.", "red", "bold"), f"{exercise.number} {exercise.title}", took)
         print("\n" + found.says)
-        command = "h" if keys else f"./learn exercise hint {exercise.number}"
-        print("\n" + style(f"{command} gives a hint.", "dim"))
+        command = "press h" if keys else f"run './learn exercise hint {exercise.number}'"
+        print("\n" + style(f"For a hint, {command}.", "dim"))
         return False
     was_done = is_done(exercise, book)
     book.solved(exercise, found.score)
@@ -183,7 +186,7 @@ def attempt(exercise, book, exercises, keys=False, sanitize=False):
     if found.says:
         print("\n" + found.says)
     if found.score and book.of(exercise).best > found.score:
-        print(f"\nYour best so far: {book.of(exercise).best} ms.")
+        print(f"\nYour best score: {book.of(exercise).best} ms.")
     if is_done(exercise, book):
         if not was_done:
             print("\n" + page(exercise.text("discussion.md")))
@@ -206,14 +209,14 @@ def is_done(exercise, book):
 
 
 def what_next(exercise, book, exercises, keys):
-    text = f"{count_solved(exercises, book)} of {len(exercises)} are solved. "
+    text = f"{count_solved(exercises, book)} of {len(exercises)} exercises solved. "
     if exercise.kind not in ("read", "break"):
-        command = "d" if keys else f"'./learn exercise diff {exercise.number}'"
-        text += f"{command} compares your solution with the book's. "
+        command = "Press d" if keys else f"Run './learn exercise diff {exercise.number}'"
+        text += f"{command} to compare your solution with the book's. "
     after = following(exercises, book, exercise)
     if not after:
-        return page(text + "That was the last one.")
-    command = "n" if keys else f"./learn exercise start {after.number}"
+        return page(text + "You have finished them all.")
+    command = "press n" if keys else f"run './learn exercise start {after.number}'"
     return page(text) + "\n" + wrapped(f"Next: {after.number} {after.title} ({command}).")
 
 
@@ -233,7 +236,7 @@ def hint(exercises, book, word):
     failed = exercise.failed.read_text(encoding="utf-8") if exercise.failed.exists() else ""
     help_with(failed, exercise.helps)
     return give_hint(book, exercise, f"{exercise.number} {exercise.title}",
-                     f"'./learn exercise solution {exercise.number}' shows the book's solution.")
+                     f"Run './learn exercise solution {exercise.number}' to see the solution.")
 
 
 def solution(exercises, book, word):
@@ -241,9 +244,10 @@ def solution(exercises, book, word):
     progress = book.of(exercise)
     if not is_done(exercise, book) and not progress.solution_seen:
         book.change(exercise, solution_seen=True)
-        print(wrapped("You have not solved it yet. If you want to see the solution all the same, "
-                      "ask again. A hint may be the better way: "
-                      f"'./learn exercise hint {exercise.number}'."))
+        goal = "won gold in" if exercise.game else "solved"
+        print(wrapped(f"You haven't {goal} exercise {exercise.number} yet. Repeat this command to "
+                      f"see the solution anyway, or run './learn exercise hint {exercise.number}' "
+                      "for a hint."))
         return 1
     print(rule(f"{exercise.number}  {exercise.title}: the book's solution") + "\n")
     print(exercise.solution.read_text(encoding="utf-8").rstrip())
@@ -254,7 +258,7 @@ def solution(exercises, book, word):
 def diff(exercises, book, word):
     exercise = find(exercises, book, word or last_solved(exercises, book))
     if not is_done(exercise, book) and not book.of(exercise).solution_seen:
-        raise Refused(f"{exercise.number} is not solved yet: a comparison would give it away")
+        raise Refused(f"finish {exercise.number} first, because the diff would reveal the solution")
     mine = text_of(exercise.mine).splitlines()
     books = exercise.solution.read_text(encoding="utf-8").splitlines()
     lines = list(difflib.unified_diff(mine, books, "yours", "the book's", lineterm="", n=2))
@@ -262,14 +266,14 @@ def diff(exercises, book, word):
         colour = {"+": "green", "-": "red", "@": "blue"}.get(line[:1])
         print(style(line, colour) if colour else line)
     if not lines:
-        print("They are the same, to the letter.")
+        print("Your solution is identical to the book's.")
     return 0
 
 
 def last_solved(exercises, book):
     solved = [e for e in exercises if book.of(e).solved]
     if not solved:
-        raise Refused("no exercise is solved yet, so there is nothing to compare")
+        raise Refused("you haven't solved an exercise yet, so there is nothing to compare")
     last = next((e for e in solved if e.name == book.now), None)
     return (last or max(solved, key=lambda e: book.of(e).solved)).number
 
@@ -277,14 +281,14 @@ def last_solved(exercises, book):
 def reset(exercises, book, word):
     """Begins an exercise anew. What the reader wrote is kept beside it."""
     if not word:
-        raise Refused("which one? e.g. ./learn exercise reset 2.2")
+        raise Refused("'reset' needs an exercise, as in './learn exercise reset 2.2'")
     exercise = find(exercises, book, word)
     if exercise.mine.exists():
-        print(f"What you wrote is kept in {set_aside(exercise.mine).relative_to(ROOT)}")
+        print(f"Your previous file was saved as {set_aside(exercise.mine).relative_to(ROOT)}")
     book.forget(exercise)
     remember(exercise, "")
     copy_starter(exercise)
-    print(f"{exercise.number} {exercise.title} begins anew: {exercise.mine.relative_to(ROOT)}")
+    print(f"Exercise {exercise.number} was reset. Edit {exercise.mine.relative_to(ROOT)}")
     return 0
 
 
@@ -292,7 +296,7 @@ def check(exercises, book, _word):
     """Tries everything that has been started, also the reader's own Raft."""
     begun = [e for e in exercises if e.mine.exists()]
     if not begun and not own_raft.MINE.exists():
-        raise Refused("nothing has been started yet; begin with ./learn exercise start")
+        raise Refused("you haven't started an exercise yet; run './learn exercise start'")
     bad = 0
     for exercise in begun:
         try:
@@ -310,5 +314,5 @@ def check(exercises, book, _word):
     if own_raft.MINE.exists():
         in_all += 1
         bad += not own_raft.check(book)
-    print(f"\n{in_all - bad} of {in_all} that you have begun are solved.")
+    print(f"\n{in_all - bad} of {in_all} started exercises solved.")
     return 0 if bad == 0 else 1

@@ -26,14 +26,14 @@ EXERCISES = ROOT / "exercises"
 MY = ROOT / "my"
 
 KINDS = {
-    "build": "write a rule, a part or a value; a rule then runs in the whole cluster",
-    "hunt": "write the scenario that exposes a real bug, and spares the right node",
-    "read": "read a trace, and say what it means",
-    "break": "take a rule away, predict, and run",
-    "scenario": "write the scenario that leads a cluster to a given place",
-    "score": "play against the cluster, for a medal",
+    "build": "write C++ code that passes the exercise's tests",
+    "hunt": "write a test case that fails on buggy code and passes on correct code",
+    "read": "study a run and answer questions about it",
+    "break": "predict what goes wrong when a rule is disabled",
+    "scenario": "write a scenario that drives the cluster into a given state",
+    "score": "inject faults to keep the cluster without a leader",
 }
-CONDITIONS = ("expect", "happened", "never", "statements")    # the last: at most so many
+CONDITIONS = ("expect", "happened", "never", "statements", "stale_read")    # docs/authoring.md
 MEDALS = ("bronze", "silver", "gold")
 
 
@@ -61,9 +61,11 @@ class Exercise:
     truth: tuple = ()        # of read and break: experiments that prove the solution
     test: str = ""           # of read and break, without a scenario: the test that proves them
     replies: dict = field(default_factory=dict)   # of read and break: question, answer, sentence
-    condition: tuple = ()    # of a scenario: tables of one of CONDITIONS, with says
+    condition: tuple = ()    # of a scenario or hunt: tables of one of CONDITIONS, with says
     forbidden: tuple = ()    # of a scenario: verbs that would be too easy
     liar: str = ""           # of a scenario: the server in whose name 'forge' may speak, e.g. S3
+    servers: int = 0         # of a scenario: the required cluster size
+    disks_may_lie: bool = False                   # of a scenario: allows 'disk ... lies'
     game: dict = field(default_factory=dict)      # of a score: opening, seconds, faults, medals
 
     @property
@@ -146,11 +148,11 @@ class Exercise:
         is what the reader calls what he has written."""
         facts = {"kind": self.kind, "file": file, "without": self.without}
         if self.kind == "hunt":
-            node = "" if self.node == "raft" else self.node      # the scenario's own
-            return {**facts, "node": node, "bug": self.bug}
+            return {**facts, "node": self.node, "bug": self.bug, "condition": self.condition}
         if self.kind == "scenario":
             return {**facts, "node": self.node, "forbidden": self.forbidden,
-                    "liar": self.liar, "condition": self.condition}
+                    "liar": self.liar, "condition": self.condition, "servers": self.servers,
+                    "disks_may_lie": self.disks_may_lie}
         facts |= {"replies": self.replies, "sheet": self.starter.read_text(encoding="utf-8"),
                   "solution": self.solution.read_text(encoding="utf-8")}
         if self.test:
@@ -176,12 +178,12 @@ def load(folder):
     known = set(Exercise.__dataclass_fields__) - {"folder"}
     missing = {"title", "kind", "grade", "minutes", "section", "file"} - set(facts)
     if missing:
-        raise BadExercise(f"{file}: lacks {', '.join(sorted(missing))}")
+        raise BadExercise(f"{file}: missing keys: {', '.join(sorted(missing))}")
     if set(facts) - known:
-        raise BadExercise(f"{file}: nobody knows {', '.join(sorted(set(facts) - known))}; "
-                          f"known are {', '.join(sorted(known))}")
+        raise BadExercise(f"{file}: unknown keys: {', '.join(sorted(set(facts) - known))}; "
+                          f"the valid keys are {', '.join(sorted(known))}")
     if facts["kind"] not in KINDS:
-        raise BadExercise(f"{file}: there is no kind '{facts['kind']}'; there are "
+        raise BadExercise(f"{file}: unknown kind '{facts['kind']}'; the kinds are "
                           + ", ".join(KINDS))
     for condition in facts.get("condition", ()):
         if "says" not in condition or len(set(CONDITIONS) & set(condition)) != 1:
@@ -195,6 +197,14 @@ def all_exercises(where=EXERCISES):
     """All exercises, in the order of the book."""
     files = sorted(where.glob("[0-9][0-9]-*/[0-9][0-9]-*/exercise.toml"))
     return [load(file.parent) for file in files]
+
+
+def chapter_name(chapter):
+    """The chapter's title without its number, such as "Leader election" for 02-election."""
+    file = ROOT / "chapters" / chapter / "chapter.md"
+    text = file.read_text(encoding="utf-8") if file.exists() else ""
+    heading = re.search(r"^# \d+\. (.+)", text, re.MULTILINE)
+    return heading[1] if heading else chapter[3:].capitalize()
 
 
 def set_aside(file):

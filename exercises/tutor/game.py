@@ -75,8 +75,9 @@ def verdict(exercise, file):
     silences, no_chance = silence(servers, done.events, rules["seconds"] * 1000_000)
     if no_chance is not None:
         return Verdict(False, wrapped(
-            f"At {no_chance // 1000} ms no majority runs of which each hears each. That is too "
-            "easy: nobody could have elected anybody. Leave three that run and are joined."))
+            f"At {no_chance // 1000} ms, your faults leave no healthy majority. At least "
+            f"{World(servers).majority()} servers must be running and able to reach one another "
+            "at all times. Restart a server or heal a link before that moment."))
     score = sum(end - begin for begin, end in silences) // 1000
     return told(exercise, silences, score, costs(mine))
 
@@ -86,14 +87,14 @@ def refusal(rules, text):
     opening = [said for _, said in statements(rules["opening"])]
     mine = list(statements(text))
     if [said for _, said in mine[:len(opening)]] != opening:
-        return "The game begins with these lines, as they are: " + "; ".join(opening) + "."
+        return "Your scenario must begin with these lines, unchanged: " + "; ".join(opening) + "."
     for number, said in mine[len(opening):]:
         if said.split()[0] not in COSTS + FREE:
-            return (f"Line {number}: '{said.split()[0]}' is no move of this game. Moves are "
-                    + ", ".join(COSTS) + "; free are " + ", ".join(FREE) + ".")
+            return (f"Line {number}: '{said.split()[0]}' isn't allowed here. The faults are "
+                    + ", ".join(COSTS) + ". The free statements are " + ", ".join(FREE) + ".")
     spent = costs(text)
     if spent > rules["faults"]:
-        return f"You used {spent} faults, and the game allows {rules['faults']}."
+        return f"You used {spent} faults, but the limit is {rules['faults']}. Remove some."
     return ""
 
 
@@ -133,11 +134,12 @@ def told(exercise, silences, score, spent):
     """The score, a picture of the time, and what the next medal asks."""
     rules, medal = exercise.game, exercise.medal(score)
     ahead = [name for name in ("bronze", "silver", "gold") if score < rules[name]]
-    lines = [f"{score} of {rules['seconds'] * 1000} ms without a leader, with {spent} of "
+    lines = [f"{score} of {rules['seconds'] * 1000} ms without a leader, using {spent} of "
              f"{rules['faults']} faults: {style(medal, 'bold') if medal else 'no medal yet'}.",
-             "", bar(silences, rules["seconds"] * 1000_000), ""]
+             "", bar(silences, rules["seconds"] * 1000_000),
+             "    █ no working leader   · working leader", ""]
     if ahead:
-        lines.append(f"{ahead[0].capitalize()} begins at {rules[ahead[0]]} ms.")
+        lines.append(f"You need {rules[ahead[0]]} ms for {ahead[0]}.")
     return Verdict(bool(medal), "\n".join(lines).rstrip(), score, medal)
 
 

@@ -19,5 +19,5 @@ def give_hint(book, thing, title, after_the_last=""):
     print(style(f"Hint {given} of {len(hints)}", "bold") + f"  {title}\n")
     print(page(hints[given - 1]))
     if before == given and after_the_last:
-        print("\n" + wrapped(f"There is no other hint. {after_the_last}"))
+        print("\n" + wrapped(f"That was the last hint. {after_the_last}"))
     return 0

@@ -1,30 +1,39 @@
 #!/usr/bin/python3
-"""./learn exercise: a tutor in the terminal.
+"""Usage: ./learn exercise [COMMAND] [EXERCISE]
 
-  ./learn exercise               what there is, and what you have solved
-  ./learn exercise start         begin the next one (or: start 2.2): what to do, and in which file
-  ./learn exercise run           try it (C++: with --sanitize watched by the compiler's sanitizers)
-  ./learn exercise watch         try it again each time you save; keys for hint, diff, list, next
-  ./learn exercise hint          one more of three hints
-  ./learn exercise next          go on to the next one, also from one that is not solved
-  ./learn exercise diff 2.2      your solution beside the book's
-  ./learn exercise solution      the book's solution, once you have solved it, or asked twice
-  ./learn exercise reset 2.2     begin it anew; what you wrote is kept beside it
-  ./learn exercise check         try all that you have begun, your own Raft as well
-  ./learn exercise import FILE   take in what you have done in the book's pages, and saved there
-  ./learn exercise export FILE   write such a file, which the page of the exercises takes in
-  ./learn exercise start own-raft   write a whole Raft, which a battery judges (run, watch, hint)
+Work through the book's exercises in the terminal.
 
-An exercise is named by its number (2.2) or a part of its name; without a name the one is meant
-that you worked on last or, if that is solved, the next one. Your files are in my/, and what you
-have done is in my/progress.txt.
+Commands:
+  list          List the exercises and your progress (the default)
+  start         Show the task and create the file that you edit
+  run           Check your work once; for C++, --sanitize adds the sanitizers
+  watch         Check your work every time you save
+  hint          Show the next of three hints
+  next          Start the next unsolved exercise
+  solution      Show the book's solution; ask twice if you haven't solved it
+  diff          Compare your solution with the book's
+  reset         Start over, keeping a backup of your file
+  check         Check every exercise you have started, including own-raft
+  import FILE   Import progress that you exported from the Exercises page
+  export FILE   Export your progress, to import on the Exercises page
+
+EXERCISE is a number (2.2) or part of a directory name (split-vote). The default
+is the exercise you last worked on, or the next one if that is solved.
+
+Examples:
+  ./learn exercise start 2.2
+  ./learn exercise watch
+  ./learn exercise start own-raft     Write a complete Raft yourself
+  ./learn exercise own-raft --help    Show the options for that exercise
+
+Your files are in my/, and your progress is in my/progress.txt.
 """
 
 import os
 import sys
 
 if sys.version_info < (3, 11):
-    sys.exit("exercise: Python 3.11 or newer is needed; this is "
+    sys.exit("exercise: Python 3.11 or newer is required, but this is "
              + ".".join(map(str, sys.version_info[:3])))
 
 from pathlib import Path  # noqa: E402
@@ -73,8 +82,8 @@ def main(words):
         return 1
     except OSError as problem:
         file = own_raft.known(Path(problem.filename)) if problem.filename else "a file"
-        print(wrapped(f"exercise: {file}: {problem.strerror}. What you write and what you have "
-                      "done is kept in my/; it must be a folder in which you may write."),
+        print(wrapped(f"exercise: {file}: {problem.strerror}. Check that the path is a writable "
+                      "location. The tutor stores your work in the directory my/."),
               file=sys.stderr)
         return 2
 
@@ -89,9 +98,9 @@ def perform(words):
         words = ["start", *words]
     name, *rest = words or ["list"]
     if name not in COMMANDS:
-        raise commands.Refused(f"there is no command '{name}'"
+        raise commands.Refused(f"unknown command '{name}'"
                                + (commands.did_you_mean(name, COMMANDS)
-                                  or "; there are " + ", ".join(COMMANDS)))
+                                  or "; the commands are " + ", ".join(COMMANDS)))
     book = Book(own_raft.WHOLE.names() + [exercise.name for exercise in exercises])
     if book.strange:
         print(book.complaint(), file=sys.stderr)
@@ -101,9 +110,9 @@ def perform(words):
     rest = [word for word in rest if not (how and word == CAREFUL)]
     surplus = rest if name in ALONE else rest[1:]
     if surplus:
-        takes = ("takes nothing more" if name in ALONE else
+        takes = ("takes no arguments" if name in ALONE else
                  "takes one file" if name in WITH_FILE else "takes one exercise")
-        raise commands.Refused(f"'{name}' {takes}; what is '{' '.join(surplus)}'?")
+        raise commands.Refused(f"unexpected '{' '.join(surplus)}': '{name}' {takes}")
     return COMMANDS[name](exercises, book, rest[0] if rest else "", **how)
 
 
@@ -116,10 +125,11 @@ def of_own_raft(name, book, words):
     if name == "watch":
         return watch.watch_own_raft(book, words)
     if name not in own_raft.COMMANDS:
-        raise commands.Refused(f"'{name}' makes no sense for own-raft; there are watch, "
+        raise commands.Refused(f"'{name}' isn't available for own-raft; use one of watch, "
                                + ", ".join(own_raft.COMMANDS))
     return own_raft.COMMANDS[name](book, words)
 
 
 if __name__ == "__main__":
+    sys.stdout.reconfigure(encoding="utf-8")    # like the raft program, whatever the locale
     sys.exit(main(sys.argv[1:]))

@@ -1,5 +1,6 @@
 """Calling the raft program and the compiler, and what came of a try."""
 
+import codecs
 import contextlib
 import fcntl
 import functools
@@ -23,6 +24,7 @@ RAFT = Path(os.environ.get("RAFT_PROGRAM", BUILD / "bin/raft"))
 SECONDS = 120                    # by the clock: even on a machine with much other work
 SAID_AS = "RAFT_PROGRAM_NAME"    # how the raft program calls itself: as the reader does
 END = "= the end"                # the last line of a report: the program has not ended before
+BYTE_ORDER_MARKS = ((codecs.BOM_UTF16_LE, "UTF-16LE"), (codecs.BOM_UTF16_BE, "UTF-16BE"))
 
 
 @dataclass(frozen=True)
@@ -36,6 +38,8 @@ class Limits:
 LIMITS = Limits(15, 2 << 30)                   # no exercise takes as much, on a slow machine either
 OURS = Limits(5, resource.RLIM_INFINITY)       # of the raft program
 SLOWLY = Limits(60, resource.RLIM_INFINITY)    # with the compiler's sanitizers
+TOO_SLOW = (f"The simulator was stopped after {OURS.seconds} seconds of CPU time. Use shorter "
+            "times in your 'run' statements.")
 SANITIZERS = {"ASAN_OPTIONS": "detect_leaks=0:abort_on_error=1",
               "UBSAN_OPTIONS": "print_stacktrace=1:abort_on_error=1"}
 
@@ -60,12 +64,20 @@ def limit(limits):
 
 
 def text_of(file):
-    """What the reader has written."""
+    """The reader's file, in UTF-8 or in the encoding that its byte order mark names."""
+    with file.open("rb") as opened:
+        start = opened.read(4)
+    encoding = next((name for mark, name in BYTE_ORDER_MARKS if start.startswith(mark)), "UTF-8")
     try:
-        return file.read_text(encoding="utf-8")
+        text = file.read_text(encoding=encoding).removeprefix("\ufeff")
     except UnicodeDecodeError as problem:
-        raise CannotTell(f"{known(file)} is no text: byte {problem.start + 1} is not UTF-8. Save "
-                         "it as UTF-8.")
+        line = problem.object[:problem.start].count(b"\n") + 1
+        raise CannotTell(f"{known(file)}:{line}: byte {problem.start + 1} is not valid {encoding}. "
+                         "Save the file as UTF-8.")
+    if "\0" in text:
+        raise CannotTell(f"{known(file)} contains NUL bytes, so it isn't UTF-8 text. Save the file "
+                         "as plain text in UTF-8.")
+    return text
 
 
 @dataclass(frozen=True)
@@ -124,7 +136,7 @@ def perform(command, limits=None, seconds=SECONDS, cwd=ROOT, **environment):
                                        start_new_session=True,
                                        preexec_fn=limits and functools.partial(limit, limits))
         except FileNotFoundError:
-            raise CannotTell(f"there is no {command[0]}; ./learn builds it")
+            raise CannotTell(f"{command[0]} was not found; run ./learn to build it")
         running.add(process)
         too_long = threading.Timer(seconds, end, [process])
         too_long.start()
@@ -164,7 +176,7 @@ def turn():
             try:
                 fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
             except BlockingIOError:
-                print("Another ./learn is building here; this one waits for it.", flush=True)
+                print("Waiting for another ./learn to finish building ...", flush=True)
                 fcntl.flock(lock, fcntl.LOCK_EX)
         yield lock
     finally:
@@ -192,8 +204,7 @@ def run_raft(*words):
     done = perform([RAFT, "run", *words, "--quiet"], OURS, NO_COLOR="1")
     said = done.printed.text
     if done.looped:
-        said += (f"\nStopped after {OURS.seconds} seconds of work: too much time passes in this "
-                 "scenario.")
+        said += "\n" + TOO_SLOW
     return done.code, said
 
 

@@ -78,9 +78,9 @@ class Book:
     def complaint(self):
         """What to tell the reader about the strange lines."""
         number, line = next(iter(self.strange.items()))
-        more = f" So is it with {len(self.strange) - 1} more." if len(self.strange) > 1 else ""
-        return wrapped(f"{known(self.file)}:{number}: '{line.strip()}' is not understood and "
-                       f"counts for nothing.{more} Mend it, or delete it.")
+        more = f" (and {len(self.strange) - 1} more)" if len(self.strange) > 1 else ""
+        return wrapped(f"{known(self.file)}:{number}: '{line.strip()}' is not understood, so the "
+                       f"tutor ignores this line{more}. Fix it or delete it.")
 
     def of(self, exercise):
         return self.all.get(exercise.name, Progress())
@@ -108,7 +108,7 @@ class Book:
     def write(self):
         self.file.parent.mkdir(parents=True, exist_ok=True)
         width = max((len(name) for name in (*self.all, "now")), default=0)
-        text = "# What you have done. ./learn exercise reads and writes it; so may you.\n"
+        text = "# Your progress, maintained by ./learn exercise. You can edit this file.\n"
         text += f"{'now':<{width}}   {self.now}\n" if self.now else ""
         for name, progress in sorted(self.all.items()):
             text += f"{name:<{width}}   {words(progress)}\n"

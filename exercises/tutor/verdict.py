@@ -9,8 +9,8 @@ from pathlib import Path
 import game
 from exercise import ROOT
 from look import folded, style, wrapped
-from program import (BUILD, END, LIMITS, OURS, RAFT, SANITIZERS, SLOWLY, CannotTell, Verdict,
-                     as_told, first_time, known, make, perform, text_of)
+from program import (BUILD, END, LIMITS, OURS, RAFT, SANITIZERS, SLOWLY, TOO_SLOW, CannotTell,
+                     Verdict, as_told, first_time, known, make, perform, text_of)
 
 
 def verdict(exercise, file=None, sanitize=False):
@@ -18,8 +18,8 @@ def verdict(exercise, file=None, sanitize=False):
     asked for, with the compiler's sanitizers."""
     file = file or exercise.mine
     if not file.exists():
-        raise CannotTell(f"there is no {file.relative_to(ROOT)}; begin with ./learn exercise start "
-                         f"{exercise.number}")
+        raise CannotTell(f"{file.relative_to(ROOT)} doesn't exist; create it with "
+                         f"'./learn exercise start {exercise.number}'")
     if exercise.in_cpp:
         return build(exercise, file, sanitize)
     return KINDS[exercise.kind](exercise, file)
@@ -70,21 +70,21 @@ def ended_early(done):
 def why_it_ended(code):
     """What a program came to that was not at its end."""
     if -code == signal.SIGXCPU:
-        return "Stopped, as it had worked for seconds: a loop that never ends?"
+        return "Your program exceeded its CPU time limit. Look for an infinite loop."
     if -code == signal.SIGKILL:
-        return ("It was killed: it stood still for long, or there was no memory left. Something "
-                "that waits, or that grows without end?")
+        return ("Your program was killed because it hung or ran out of memory. Look for a call "
+                "that blocks, or a container that grows without limit.")
     if -code in CRASHES:
-        return f"Here your program crashed: {CRASHES[-code]}."
+        return f"Your program crashed with {CRASHES[-code]}."
     if code < 0:
-        return f"Here your program was stopped by {signal.Signals(-code).name}."
-    return (f"Here your program ended by itself, with {code}, in the middle: does it call exit, or "
-            "something like it?")
+        return f"Your program was terminated by {signal.Signals(-code).name}."
+    return (f"Your program exited with code {code} before the tests finished. Look for a call to "
+            "exit().")
 
 
 def to_look_closer(program, command, sanitize):
     """What shows where a program has ended."""
-    lines = ["To see where:", f"  gdb -batch -ex run -ex backtrace {known(program)}"]
+    lines = ["To find the line, run:", f"  gdb -batch -ex run -ex backtrace {known(program)}"]
     if not sanitize:
         lines.append(f"  {command} --sanitize")
     return style("\n".join(lines), "dim")
@@ -97,17 +97,17 @@ def prints_told(printed, command=""):
         return ""
     lines = ["Your program printed:", *(f"  │ {line}" for line in said.splitlines())]
     if printed.is_long() and command:
-        lines.append(f"All of it: {command}")
+        lines.append(f"For the full output, run {command}")
     return "\n".join(lines)
 
 
 CRASHES = {
-    signal.SIGSEGV: "it used memory that is not its own (an index or a pointer that leads nowhere, "
-                    "or calls without end)",
-    signal.SIGFPE: "it divided by zero",
-    signal.SIGABRT: "a check stopped it, or an exception that nobody catches",
-    signal.SIGILL: "it came to the end of a function that should have returned something",
-    signal.SIGTRAP: "it came to the end of a function that should have returned something",
+    signal.SIGSEGV: "a segmentation fault. Look for an index out of range, an invalid pointer, or "
+                    "infinite recursion",
+    signal.SIGFPE: "SIGFPE. Look for a division by zero",
+    signal.SIGABRT: "SIGABRT, which means a failed assertion or an uncaught exception",
+    signal.SIGILL: "SIGILL. Look for a function that ends without returning a value",
+    signal.SIGTRAP: "SIGTRAP. Look for a function that ends without returning a value",
 }
 
 
@@ -116,7 +116,7 @@ def about_the_first_time():
     compiled with the first of them."""
     if (BUILD / "exercises/libexercise-trials.a").exists():
         return ""
-    return first_time("what all exercises share is compiled, once")
+    return first_time("compiling the shared test code, first run only")
 
 
 # ---- the compiler
@@ -132,9 +132,10 @@ def compiler_words(said):
     own = [m for m in errors if m[0].startswith("my/")]
     if not errors:
         rest = "\n".join(said.splitlines()[-MOST_LINES:]).replace(str(ROOT) + "/", "")
-        return f"It cannot be built yet:\n\n{rest}"
-    head = "It does not compile yet." if own else ("Your file is read without complaint, but what "
-                                                   "uses it does not compile:")
+        return f"The build failed:\n\n{rest}"
+    head = "Your file doesn't compile:" if own else (
+        "The tests don't compile against your file. Check that your names and signatures match "
+        "the starter's:")
     lines = [line for first, *rest in own or errors for line in (folded(first, "  "), *rest)]
     return wrapped(head) + "\n\n" + "\n".join(lines[:MOST_LINES])
 
@@ -165,7 +166,7 @@ def warnings_in(said):
     found = [m[0] for m in messages(said) if m[0].startswith("my/") and " warning: " in m[0]]
     if not found:
         return ""
-    count = f"The compiler warns {len(found)} times; first" if found[1:] else "The compiler warns"
+    count = f"First of {len(found)} compiler warnings" if found[1:] else "Compiler warning"
     return style(f"{count}:\n" + folded("  " + found[0], "  "), "dim")
 
 
@@ -185,11 +186,9 @@ def ask_the_judge(exercise, mine, name):
         request.write_text(json.dumps({"exercise": facts, "mine": mine}), encoding="utf-8")
         done = perform([RAFT, "exercise", request], OURS)
     if done.looped:
-        says = (f"Stopped after {OURS.seconds} seconds of work: too much time passes in this "
-                "scenario.")
-        return {"solved": False, "remarks": [{"kind": "text", "says": says, "under": []}]}
+        return {"solved": False, "remarks": [{"kind": "text", "says": TOO_SLOW, "under": []}]}
     if done.code != 0:
-        raise CannotTell(f"{exercise.number} cannot be judged:\n{done.printed.text}")
+        raise CannotTell(f"the checker failed on exercise {exercise.number}:\n{done.printed.text}")
     return json.loads(done.printed.text)
 
 

@@ -110,7 +110,7 @@ class Watch:
         file = self.exercise.mine
         print(rule(str(file.relative_to(ROOT))))
         try:
-            self.try_it() if file.exists() else print("It is gone. r gives you a new one.")
+            self.try_it() if file.exists() else print("The file is missing. Press r for a new one.")
         except CannotTell as problem:
             print(problem)
         self.foot()
@@ -157,7 +157,7 @@ class Watch:
     def next(self):
         after = commands.following(self.exercises, self.book, self.exercise)
         if after is None:
-            print("All exercises are solved.")
+            print("You have solved every exercise.")
         else:
             self.turn_to(after)
 

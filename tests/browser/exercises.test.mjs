@@ -43,7 +43,7 @@ inBook('a scenario is written, fails, and is solved; it is kept, and leaves as a
 
     const hints = page.locator('.exercise-hint');
     assert.equal(await hints.filter({ visible: true }).count(), 1);
-    await page.getByRole('button', { name: 'A hint' }).click();
+    await page.getByRole('button', { name: 'Hint', exact: true }).click();
     await hints.nth(0).getByText('Two candidates are not enough').waitFor();
     await hints.nth(1).waitFor();
 
@@ -52,18 +52,18 @@ inBook('a scenario is written, fails, and is solved; it is kept, and leaves as a
     await checked(page, 'Solved');
 
     await page.goto(`file://${join(book, 'chapters/02-election/chapter.html')}`);
-    await page.getByText(/1 of \d+ exercises are solved/).waitFor();
+    await page.getByText(/1 of \d+ exercises solved/).waitFor();
     await page.goto(`file://${join(book, 'docs/exercises.html')}`);
     const card = page.locator('.exercise-card', { hasText: 'Exercise 2.3:' });
     await card.getByText('✓ solved').waitFor();
     const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Save as a file' }).click();
+    await page.getByRole('button', { name: 'Export progress' }).click();
     const file = await (await download).path();
     const { exercises } = JSON.parse(readFileSync(file, 'utf8'));
     assert.equal(exercises[split].mine, solutionOf(split, 'task.raft'));
 
     page.on('dialog', (dialog) => dialog.accept());
-    await page.getByRole('button', { name: 'Forget all of it' }).click();
+    await page.getByRole('button', { name: 'Clear progress' }).click();
     await card.getByText('✓ solved').waitFor({ state: 'detached' });
     await page.locator('input[type=file]').setInputFiles(file);
     await card.getByText('✓ solved').waitFor();
@@ -74,7 +74,7 @@ inBook('a bug is hunted on a phone', pageOf(yeses), phone, async (page) => {
   await page.getByLabel('Your scenario').fill(solutionOf(yeses, 'hunt.raft'));
   await page.getByRole('button', { name: 'Check' }).tap();
   await checked(page, 'Solved');
-  assert.match(await says(page).innerText(), /Vote Stability is broken/);
+  assert.match(await says(page).innerText(), /Vote Stability is violated/);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
 });
 
@@ -111,8 +111,28 @@ inBook('nothing is broken before all is predicted', pageOf(behind), {}, async (p
   await answer(page, solutionOf(behind, 'answers.txt'));
   await page.getByRole('button', { name: 'Check' }).click();
   await checked(page, 'Solved');
-  assert.match(await says(page).innerText(), /Leader Completeness is broken, by a step of S4/);
+  assert.match(await says(page).innerText(), /Leader Completeness is violated by S4/);
 });
+
+const sync = '07-storage/04-the-next-sync';
+inBook('answers may have units and the labels of the picture, and no file is mentioned',
+  pageOf(sync), {}, async (page) => {
+    await answer(page, solutionOf(sync, 'answers.txt')
+      .replace('= 20', '= 20ms').replace('= b=2 c=3 d=4', '= B, C and D'));
+    await page.getByRole('button', { name: 'Check' }).click();
+    await checked(page, 'Solved');
+    assert.doesNotMatch(await page.locator('article').innerText(), /answers\.txt/);
+  });
+
+inBook('the list has a heading for each chapter, above the exercises of that chapter',
+  'docs/exercises.html', {}, async (page) => {
+    const places = await page.locator('.exercise-card').evaluateAll((cards) =>
+      cards.map((card) => [card.innerText, card.closest('section').querySelector('h2').innerText]));
+    assert.equal(new Set(places.map(([, heading]) => heading)).size, 12);
+    for (const [card, heading] of places) {
+      assert.match(heading, new RegExp(`^Chapter ${/Exercise (\d+)\./.exec(card)[1]}: \\w`));
+    }
+  });
 
 const vote = '02-election/02-may-i-vote';
 inBook('what needs a compiler says what to type, and copies it', pageOf(vote), {},

@@ -84,7 +84,7 @@ class TheCompiler(unittest.TestCase):
 
     def test_the_readers_file_is_known_from_wherever_the_compiler_stands(self):
         said = verdict.compiler_words("../" + self.OWN.format("error"))
-        self.assertIn("It does not compile yet.\n\nmy/01-a", said)
+        self.assertIn("Your file doesn't compile:\n\nmy/01-a", said)
 
     def test_what_it_said_is_known_as_long_as_it_has_nothing_new_to_say(self):
         with tempfile.TemporaryDirectory() as folder, \
@@ -97,21 +97,23 @@ class TheCompiler(unittest.TestCase):
 
     def test_an_error_of_the_test_is_shown_when_the_readers_file_has_none(self):
         said = verdict.compiler_words(self.TEST + self.OWN.format("warning"))
-        self.assertIn("what uses it does not compile", said)
+        self.assertIn("The tests don't compile against your file", said)
         self.assertIn("test.cpp:5:3: error: not declared\n    5 |   b();", said)
 
     def test_warnings_about_the_readers_file_are_counted_and_the_first_is_shown(self):
         one = self.OWN.format("warning")
         self.assertEqual(verdict.warnings_in("x.h:1:1: warning: no\n"), "")
-        self.assertTrue(verdict.warnings_in(one).startswith("The compiler warns:\n  my/"))
-        self.assertIn("warns 2 times; first:", verdict.warnings_in(one + one))
+        self.assertTrue(verdict.warnings_in(one).startswith("Compiler warning:\n  my/"))
+        self.assertIn("First of 2 compiler warnings:", verdict.warnings_in(one + one))
 
     def test_a_program_that_ends_in_the_middle_names_the_test(self):
         said = "… One\n✓ One\n… Two\n"
         self.assertEqual(verdict.tests_told(said), "✓ One")
-        for code, told in ((-11, "Here your program crashed: it"), (-24, "Stopped, as it had"),
-                           (-9, "It was killed: it stood still"), (0, "Here your program ended by"),
-                           (1, "Here your program ended by")):
+        for code, told in ((-11, "Your program crashed with a segmentation fault"),
+                           (-24, "Your program exceeded its CPU time limit"),
+                           (-9, "Your program was killed because it hung"),
+                           (0, "Your program exited with code 0"),
+                           (1, "Your program exited with code 1")):
             self.assertIn(f"✗ Two\n  {told}",
                           verdict.ended_early(program.Done(code, heard.Heard(), said)))
         whole = program.Done(1, heard.Heard(), said + program.END + "\n")
@@ -206,9 +208,9 @@ class Rules(unittest.TestCase):
         rules = {"opening": "servers 5\nseed 6", "faults": 2, "seconds": 10}
         begun = "servers 5\nseed 6\n"
         self.assertEqual(game.refusal(rules, begun + "crash S1\nrestart S1\ncrash S2\n"), "")
-        self.assertIn("allows 2", game.refusal(rules, begun + "crash S1\n" * 3))
-        self.assertIn("no move", game.refusal(rules, begun + "timeout S1\n"))
-        self.assertIn("begins with", game.refusal(rules, "servers 5\nseed 7\n"))
+        self.assertIn("limit is 2", game.refusal(rules, begun + "crash S1\n" * 3))
+        self.assertIn("'timeout' isn't allowed", game.refusal(rules, begun + "timeout S1\n"))
+        self.assertIn("must begin with", game.refusal(rules, "servers 5\nseed 7\n"))
 
 
 class Turn(unittest.TestCase):
@@ -217,7 +219,7 @@ class Turn(unittest.TestCase):
         with program.turn():
             other = subprocess.Popen([sys.executable, "-B", "-c", script], encoding="utf-8",
                                      cwd=Path(program.__file__).parent, stdout=subprocess.PIPE)
-            self.assertIn("this one waits for it", other.stdout.readline())
+            self.assertIn("Waiting for another ./learn", other.stdout.readline())
             self.assertIsNone(other.poll())
         self.assertEqual(other.communicate(timeout=60)[0], "mine\n")
 
@@ -279,32 +281,32 @@ class InTheTerminal(unittest.TestCase):
 
     def test_an_exercise_is_found_by_number_name_and_part_of_it(self):
         for word in ("3.1", "who-knows", "03-replication/01-who-knows", "01-who-knows"):
-            self.assertIn("3.1  Who holds it", self.house.tutor("start", word).stdout)
-        self.assertIn("there is no exercise 'x'", self.house.tutor("start", "x").stderr)
-        self.assertRegex(self.house.tutor("start", "0").stderr, r"'0' could be 1\.2 \(.*, 2\.3")
+            self.assertIn("3.1  Track what each", self.house.tutor("start", word).stdout)
+        self.assertIn("unknown exercise 'x'", self.house.tutor("start", "x").stderr)
+        self.assertRegex(self.house.tutor("start", "0").stderr, r"'0' matches .*: 1\.2 \(.*, 2\.3")
 
     def test_an_unknown_command_is_told_what_exists(self):
         done = self.house.tutor("strat")
         self.assertEqual(done.returncode, 2)
         self.assertIn("did you mean 'start'?", done.stderr)
-        self.assertIn("there are list, start", self.house.tutor("xyzzy").stderr)
+        self.assertIn("commands are list, start", self.house.tutor("xyzzy").stderr)
 
     def test_an_exercise_without_a_command_is_begun(self):
-        self.assertIn("3.1  Who holds it", self.house.tutor("3.1").stdout)
-        self.assertIn("3.1  Who holds it", self.house.tutor("who-knows").stdout)
-        self.assertIn("16  A thousand drawn runs", self.house.tutor("own-raft").stdout)
+        self.assertIn("3.1  Track what each", self.house.tutor("3.1").stdout)
+        self.assertIn("3.1  Track what each", self.house.tutor("who-knows").stdout)
+        self.assertIn("16  A thousand random runs", self.house.tutor("own-raft").stdout)
 
     def test_what_is_too_much_is_refused(self):
-        for words, told in ((("run", "2.3", "3.1"), "what is '3.1'?"),
-                            (("list", "2.3"), "takes nothing more"),
-                            (("hint", "2.3", "--sanitize"), "what is '--sanitize'?"),
-                            (("reset", "own-raft", "now"), "what is 'now'?")):
+        for words, told in ((("run", "2.3", "3.1"), "unexpected '3.1'"),
+                            (("list", "2.3"), "takes no arguments"),
+                            (("hint", "2.3", "--sanitize"), "unexpected '--sanitize'"),
+                            (("reset", "own-raft", "now"), "unexpected argument 'now'")):
             done = self.house.tutor(*words)
             self.assertEqual(done.returncode, 2, words)
             self.assertIn(told, done.stderr)
 
     def test_help_is_given_wherever_it_is_asked_for(self):
-        self.assertIn("an exercise is named", self.house.tutor("run", "--help").stdout.lower())
+        self.assertIn("EXERCISE is a number", self.house.tutor("run", "--help").stdout)
         self.assertIn("--sanitize", self.house.tutor("run", "own-raft", "-h").stdout)
 
     def test_a_line_of_the_progress_that_makes_no_sense_is_told_kept_and_counts_for_nothing(self):
@@ -314,14 +316,80 @@ class InTheTerminal(unittest.TestCase):
             self.house.progress.write_text(f"# mine\n{junk}\n", encoding="utf-8")
             done = self.house.tutor()
             self.assertIn(f"my/progress.txt:2: '{junk}'", " ".join(done.stderr.split()))
-            self.assertIn("0 of 4 exercises are solved", done.stdout)
+            self.assertIn("0 of 4 exercises solved", done.stdout)
             self.house.tutor("hint", "1.2")
             self.assertIn(f"{junk}\n", self.house.progress.read_text(encoding="utf-8"))
 
     def test_an_exercise_says_how_hard_it_is_and_what_teaches_it(self):
         said = " ".join(self.house.tutor("start", "1.2").stdout.split())
-        self.assertIn("difficulty ★☆☆", said)
-        self.assertIn('taught in chapter 1, "One decides, and the next takes over"', said)
+        self.assertIn("Difficulty ★☆☆", said)
+        self.assertIn('see chapter 1, "Primary-backup and split brain"', said)
+
+    def test_the_list_uses_the_chapter_titles_of_the_book(self):
+        (self.house.root / "chapters").symlink_to(ROOT / "chapters")
+        self.assertIn("\n2 Leader election ─", self.house.tutor().stdout)
+
+    def test_only_the_terminal_explains_the_answer_file(self):
+        said = " ".join(self.house.tutor("start", "1.2").stdout.split())
+        self.assertRegex(said, r"Write each answer after the `=`.* my/\S+/answers\.txt")
+        for exercise in all_exercises():
+            for name in ("exercise.md", "hints.md", "discussion.md"):
+                self.assertNotIn("answers.txt", exercise.text(name), exercise.name)
+
+    def test_exercise_7_4_accepts_units_and_the_labels_of_its_picture(self):
+        name = "07-storage/04-the-next-sync"
+        shutil.copytree(ROOT / "exercises" / name, self.house.root / "exercises" / name)
+        self.house.tutor("start", "7.4")
+        file = self.house.mine(name) / "answers.txt"
+        sheet = file.read_text(encoding="utf-8")
+
+        def run_with(*answers):
+            filled = sheet.replace(" =\n", " = {}\n").format(*answers)
+            file.write_text(filled, encoding="utf-8")
+            return self.house.tutor("run", "7.4")
+
+        wrong = run_with("10 ms", "13ms", "b c", "40s", "4", "40", "a", "no")
+        self.assertEqual(wrong.stdout.count("✗"), 3, wrong.stdout)
+        self.assertIn("Expected a whole number of ms, but got '40s'.", wrong.stdout)
+        right = run_with("10 ms", "20ms", "B, C and D", "t=40", "four", "40 MS", "a", "No.")
+        self.assertEqual(right.returncode, 0, right.stdout)
+
+    def test_files_are_read_in_the_encodings_and_line_endings_that_editors_use(self):
+        for name, file in (("01-background/02-broken-cable", "answers.txt"),
+                           ("02-election/03-split-vote", "task.raft"),
+                           ("06-cluster/02-longest-silence", "silence.raft")):
+            self.house.solve(name)
+            text = (self.house.mine(name) / file).read_text(encoding="utf-8")
+            for encoding, newline in (("utf-8", "\r\n"), ("utf-16-le", "\r\n"),
+                                      ("utf-16-be", "\r")):
+                (self.house.mine(name) / file).write_text("\ufeff" + text, encoding=encoding,
+                                                          newline=newline)
+                done = self.house.tutor("run", name)
+                self.assertEqual(done.returncode, 0, (name, encoding, done.stdout, done.stderr))
+
+    def test_utf_16_without_a_byte_order_mark_is_rejected_with_the_reason(self):
+        name = "01-background/02-broken-cable"
+        self.house.solve(name)
+        file = self.house.mine(name) / "answers.txt"
+        file.write_text(file.read_text(encoding="utf-8"), encoding="utf-16-le")
+        self.assertIn("answers.txt contains NUL bytes", self.house.tutor("run", name).stderr)
+
+    def test_an_ascii_locale_does_not_crash_the_tutor(self):
+        with mock.patch.dict(os.environ, LC_ALL="C", PYTHONCOERCECLOCALE="0", PYTHONUTF8="0"):
+            done = self.house.tutor("run", "1.2")
+        self.assertEqual(done.stderr, "")
+        self.assertIn("✗", done.stdout)
+
+    def test_progress_files_may_have_a_byte_order_mark(self):
+        file = self.house.root / "done.json"
+        done = {"02-election/03-split-vote": {"solved": "2026-12-20"}}
+        file.write_text(json.dumps({"raft-exercises": 1, "exercises": done}), encoding="utf-8-sig")
+        self.assertIn("(1 solved)", self.house.tutor("import", file).stdout)
+        self.house.progress.write_text(self.house.progress.read_text(encoding="utf-8"),
+                                       encoding="utf-8-sig")
+        listed = self.house.tutor()
+        self.assertEqual(listed.stderr, "")
+        self.assertIn("1 of 4 exercises solved", listed.stdout)
 
     def test_an_editor_is_told_how_a_file_is_compiled(self):
         self.house.tutor("start", "1.2")
@@ -336,7 +404,7 @@ class InTheTerminal(unittest.TestCase):
         self.house.tutor("start", "2.3")
         self.assertIn("2.3", self.house.tutor("run").stdout.splitlines()[0])
         self.assertIn("▸ 2.3", self.house.tutor().stdout)
-        self.assertIn("3.1  Who holds it", self.house.tutor("next").stdout)
+        self.assertIn("3.1  Track what each", self.house.tutor("next").stdout)
         self.house.solve("03-replication/01-who-knows")
         self.house.tutor("run")
         self.assertIn("6.2  The longest", self.house.tutor("start").stdout)
@@ -345,12 +413,13 @@ class InTheTerminal(unittest.TestCase):
         (self.house.root / "my").write_text("no folder", encoding="utf-8")
         done = self.house.tutor("start", "1.2")
         self.assertEqual(done.returncode, 2)
-        self.assertRegex(done.stderr, r"(?s)\Aexercise: my.*in which\s+you may\s+write\.\n\Z")
+        self.assertRegex(done.stderr, r"(?s)\Aexercise: my.*a\s+writable\s.*\smy/\.\n\Z")
         (self.house.root / "my").unlink()
         mine = self.house.mine("02-election/03-split-vote")
         mine.mkdir(parents=True)
         (mine / "task.raft").write_bytes(b"servers 5\n\xff\n")
-        self.assertIn("byte 11 is not UTF-8", self.house.tutor("run", "2.3").stderr)
+        self.assertIn("task.raft:2: byte 11 is not valid UTF-8",
+                      self.house.tutor("run", "2.3").stderr)
 
     def test_a_pipe_that_closes_early_is_no_mistake(self):
         for words in ("", "--help", "start 1.2"):
@@ -363,8 +432,8 @@ class InTheTerminal(unittest.TestCase):
         heads = [self.house.tutor("hint", "1.2").stdout.splitlines()[0][:11] for _ in range(4)]
         self.assertEqual(heads, ["Hint 1 of 3", "Hint 2 of 3", "Hint 3 of 3", "Hint 3 of 3"])
         self.assertIn("hints 3", self.house.progress.read_text(encoding="utf-8"))
-        self.assertIn("There is no other hint. './learn exercise solution 1.2'",
-                      self.house.tutor("hint", "1.2").stdout)
+        self.assertIn("That was the last hint. Run './learn exercise solution 1.2'",
+                      " ".join(self.house.tutor("hint", "1.2").stdout.split()))
 
     def test_a_hint_begins_with_what_helps_in_the_test_that_failed(self):
         name = "03-replication/05-back-up"
@@ -385,7 +454,7 @@ class InTheTerminal(unittest.TestCase):
         self.assertIn("Next: 2.3", done.stdout)
         self.assertRegex(self.house.progress.read_text(encoding="utf-8"),
                          r"02-broken-cable\s+solved 20\d\d-")
-        self.assertIn("1 of 4 exercises are solved.", self.house.tutor().stdout)
+        self.assertIn("1 of 4 exercises solved.", self.house.tutor().stdout)
 
     def test_the_solution_is_shown_when_it_is_asked_for_twice(self):
         self.assertEqual(self.house.tutor("solution", "1.2").returncode, 1)
@@ -405,7 +474,7 @@ class InTheTerminal(unittest.TestCase):
         mine.mkdir(parents=True)
         (mine / "task.raft").write_text("servers 5\nnode election\ndelivr all\n", encoding="utf-8")
         said = self.house.tutor("run", "2.3").stdout
-        self.assertIn("my/02-election/03-split-vote/task.raft:3:1: 'delivr' is no verb", said)
+        self.assertIn("my/02-election/03-split-vote/task.raft:3:1: 'delivr' is not a", said)
         self.assertIn("did you mean 'deliver'?", said)
 
     def test_conditions_cannot_be_escaped_by_ending_the_run(self):
@@ -436,8 +505,8 @@ class InTheTerminal(unittest.TestCase):
         self.house.tutor("start", "2.3")
         self.house.tutor("hint", "2.3")
         said = self.house.tutor("import", file).stdout
-        self.assertIn("kept in task.raft.before-reset", said)
-        self.assertIn("1 exercises, of which 1 are solved", said)
+        self.assertIn("saved as task.raft.before-reset", said)
+        self.assertIn("on 1 exercise (1 solved)", said)
         mine = self.house.mine(name) / "task.raft"
         self.assertEqual(mine.read_text(encoding="utf-8"), "servers 5\n")
         self.assertRegex(self.house.progress.read_text(encoding="utf-8"),
@@ -453,22 +522,22 @@ class InTheTerminal(unittest.TestCase):
             file.write_text(text, encoding="utf-8")
             done = self.house.tutor("import", file)
             self.assertEqual(done.returncode, 2)
-            self.assertIn("does not say what was done", done.stderr)
+            self.assertIn("isn't a progress file", done.stderr)
 
     def test_check_tries_all_that_was_begun(self):
         self.house.solve("01-background/02-broken-cable")
         self.house.tutor("start", "3.1")
         done = self.house.tutor("check")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("1 of 2 that you have begun are solved.", done.stdout)
+        self.assertIn("1 of 2 started exercises solved.", done.stdout)
 
     def test_broken_facts_are_named_with_their_file(self):
         facts = self.house.root / "exercises/02-election/03-split-vote/exercise.toml"
         good = facts.read_text(encoding="utf-8")
         for bad, said in (("title =", "exercise.toml: "),
                           (good.replace("kind =", "kine ="), "kind"),
-                          (good.replace('"scenario"', '"sing"'), "there is no kind 'sing'"),
-                          ('colour = "red"\n' + good, "nobody knows colour"),
+                          (good.replace('"scenario"', '"sing"'), "unknown kind 'sing'"),
+                          ('colour = "red"\n' + good, "unknown keys: colour"),
                           (good + '[[condition]]\nexpect = "safe"\n', "a condition needs")):
             facts.write_text(bad, encoding="utf-8")
             done = self.house.tutor()

@@ -55,14 +55,15 @@ class Watch(unittest.TestCase):
                                  f"{sys.executable} -B {self.house.main} watch 2.3; echo left $?; "
                                  f"stty -a >{self.house.root}/after; sleep 60")
         self.addCleanup(self.terminal.close)
-        self.terminal.wait_for(r"Five servers(.|\n)*Each time you save(.|\n)*q quit")
+        self.terminal.wait_for(r"all five servers vote(.|\n)*every time you save(.|\n)*q quit")
 
     def test_it_turns_green_when_the_solution_is_saved(self):
         self.terminal.press("r")
-        self.terminal.wait_for(r"Not yet\..*2\.3(.|\n)*h gives a hint(.|\n)*q quit")
+        self.terminal.wait_for(r"Not yet\..*2\.3(.|\n)*For a hint, press h(.|\n)*q quit")
         self.assertIn("\x1b[31m", self.terminal.screen("-e"))
         self.house.solve(NAME)
-        self.terminal.wait_for(r"Solved\..*2\.3(.|\n)*1 of 4 are solved(.|\n)*Next: 3\.1.*\(n\)")
+        self.terminal.wait_for(r"Solved\..*2\.3(.|\n)*1 of 4 exercises solved(.|\n)*"
+                               r"Next: 3\.1.*\(press n\)")
         self.assertIn("\x1b[32m", self.terminal.screen("-e"))
 
     def test_keys_give_a_hint_the_list_the_goal_and_the_next_one(self):
@@ -71,19 +72,19 @@ class Watch(unittest.TestCase):
         self.terminal.press("h")
         self.terminal.wait_for("Hint 2 of 3")
         self.terminal.press("l")
-        self.terminal.wait_for("0 of 4 exercises are solved")
+        self.terminal.wait_for("0 of 4 exercises solved")
         self.terminal.press("g")
-        self.terminal.wait_for("Five servers. Let all five vote")
+        self.terminal.wait_for("Write a scenario in which all five servers vote")
         self.terminal.press("n")
-        self.terminal.wait_for("3.1  Who holds it")
+        self.terminal.wait_for("3.1  Track what each")
 
     def test_the_books_solution_is_compared_with_once_there_is_one(self):
         self.terminal.press("d")
-        self.terminal.wait_for("2.3 is not solved yet: a comparison would give it away")
+        self.terminal.wait_for("finish 2.3 first, because the diff would reveal")
         self.house.solve(NAME)
-        self.terminal.wait_for(r"Solved(.|\n)*d compares your solution")
+        self.terminal.wait_for(r"Solved(.|\n)*Press d to compare your solution")
         self.terminal.press("d")
-        self.terminal.wait_for("They are the same, to the letter")
+        self.terminal.wait_for("Your solution is identical")
 
     def test_a_mistake_is_shown_and_waited_out(self):
         (self.house.mine(NAME) / "task.raft").write_text("servers 5\nnode election\ndelivr all\n",
@@ -110,7 +111,7 @@ class Watch(unittest.TestCase):
 
     def test_a_file_that_is_gone_can_be_had_again(self):
         (self.house.mine(NAME) / "task.raft").unlink()
-        self.terminal.wait_for("It is gone. r gives you a new one.")
+        self.terminal.wait_for("The file is missing. Press r for a new one.")
         self.terminal.press("r")
         self.terminal.wait_for("Not yet")
         self.assertTrue((self.house.mine(NAME) / "task.raft").exists())
@@ -141,7 +142,7 @@ class WatchOwnRaft(unittest.TestCase):
         self.terminal = Terminal(f"OWN_RAFT_PROGRAM={STARTER} {sys.executable} -B "
                                  f"{self.house.main} watch own-raft; echo left $?; sleep 60")
         self.addCleanup(self.terminal.close)
-        self.terminal.wait_for(r"16  A thousand drawn runs(.|\n)*q quit")
+        self.terminal.wait_for(r"16  A thousand random runs(.|\n)*q quit")
 
     def test_it_judges_when_the_file_is_saved_and_gives_hints_for_the_first_failure(self):
         file = self.house.mine("own-raft") / "own_raft.h"
@@ -172,7 +173,7 @@ class WatchWhatTakesLong(unittest.TestCase):
                                  f"{self.house.main} watch own-raft {' '.join(words)}; "
                                  "echo left $?; sleep 60")
         self.addCleanup(self.terminal.close)
-        self.terminal.wait_for(r"16  A thousand drawn runs(.|\n)*q quit")
+        self.terminal.wait_for(r"16  A thousand random runs(.|\n)*q quit")
 
     def times_begun(self, level):
         if not self.begun.exists():
@@ -193,7 +194,7 @@ class WatchWhatTakesLong(unittest.TestCase):
         self.assertEqual(self.times_begun("16"), 2)
         self.terminal.wait_for(r"15  Membership +8 of 8")
         self.terminal.press("g")
-        self.terminal.wait_for(r"You write a whole Raft(.|\n)*q quit")
+        self.terminal.wait_for(r"Write a complete Raft(.|\n)*q quit")
         self.terminal.press("r")
         self.terminal.wait_for(r"15  Membership +8 of 8")
         self.terminal.press("q")

@@ -69,7 +69,7 @@ TEST(ATask, LetsWhoHasOneStolenKeyLieInOneName) {
 TEST(ATask, ShowsAMistakeWithItsPlace) {
   const Verdict verdict = led("node safety\ndelivr all\n");
   EXPECT_FALSE(verdict.solved);
-  EXPECT_THAT(verdict.remarks[0].says, StartsWith("task.raft:2:1: 'delivr' is no verb"));
+  EXPECT_THAT(verdict.remarks[0].says, StartsWith("task.raft:2:1: 'delivr' is not a scenario"));
 }
 
 TEST(ATask, CannotBeEscapedByEndingTheRun) {
@@ -80,7 +80,7 @@ TEST(ATask, CannotBeEscapedByEndingTheRun) {
 
 TEST(ATask, IsNotTriedWhereItWouldTakeForEver) {
   EXPECT_THAT(led("node safety\nrun 200s\nrun 1000s\n").remarks[0].says,
-              StartsWith("Too much time passes in line 3."));
+              StartsWith("Line 3: the scenario exceeds the limit of 5 simulated minutes."));
   EXPECT_EQ(led("servers 3\nnode safety\nrun 20s\n").remarks.size(), 4);
 }
 
@@ -99,14 +99,14 @@ Verdict hunted(const std::string& text) {
 TEST(AHunt, CatchesTheBugAndSparesTheRightNode) {
   const Verdict caught = hunted("timeout S1\ntimeout S3\ndeliver S1->S2\ndeliver S3->S2\n");
   EXPECT_TRUE(caught.solved);
-  EXPECT_THAT(caught.remarks[1].says, HasSubstr("Vote Stability is broken"));
+  EXPECT_THAT(caught.remarks[1].says, HasSubstr("Vote Stability is violated"));
   EXPECT_THAT(caught.remarks[1].says, HasSubstr("raft run hunt.raft --bug votes-twice"));
 }
 
 TEST(AHunt, SaysHowItHasFailed) {
-  EXPECT_THAT(hunted("timeout S1\ndeliver all\n").remarks[0].says, HasSubstr("it gets away"));
-  EXPECT_THAT(hunted("expect leader S1\n").remarks[0].says, HasSubstr("The right node fails"));
-  EXPECT_THAT(hunted("expct\n").remarks[0].says, HasSubstr("cannot be read"));
+  EXPECT_THAT(hunted("timeout S1\ndeliver all\n").remarks[0].says, HasSubstr("passes on both"));
+  EXPECT_THAT(hunted("expect leader S1\n").remarks[0].says, HasSubstr("but it fails there"));
+  EXPECT_THAT(hunted("expct\n").remarks[0].says, HasSubstr("has a syntax error"));
 }
 
 // ---- predictions
