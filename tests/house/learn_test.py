@@ -36,7 +36,13 @@ TOOLS = {
         esac""",
     "apt-cache": 'grep -qxsF "$2" not-in-this-release || echo "  Candidate: 1.0"',
     "ninja": 'echo "book: phony"',
-    "g++": '[ "$1" = -dumpfullversion ] || [ ! -e bare ] || exit 1; echo 12.2.0',
+    "g++": """
+        case "$1" in
+          -dumpfullversion) echo 12.2.0 ;;
+          -std=*) [ ! -e plain-broken ] || { echo "raft.h:7: error: oh"; exit 1; }
+             cp raft-for-tests "$4" ;;
+          *) [ ! -e bare ] ;;
+        esac""",
     "apt-get": '[ ! -e offline ]',
     "dpkg": '[ "$1" != -x ] || { mkdir -p "$3/usr/bin"; cp tools/sudo "$3/usr/bin/etcd"; }',
     "sudo": 'exec "$@"',
@@ -111,11 +117,17 @@ class SmallHouse(unittest.TestCase):
                         "bench", "doctor", "clean"):
             self.assertIn(f"./learn {command}", done.stdout)
 
+    def test_help_fits_80_columns(self):
+        text = self.learn("--help").stdout
+        for word in set(re.findall(r"^  ./learn ([a-z]+)", text, re.MULTILINE)) - {"exercise"}:
+            text += self.learn(word, "--help").stdout
+        self.assertEqual([line for line in text.splitlines() if len(line) > 80], [])
+
     def test_an_unknown_command_is_told_what_exists(self):
         done = self.learn("dmeo")
         self.assertEqual(done.returncode, 2)
         self.assertIn("no command 'dmeo'; did you mean 'demo'?", done.stderr)
-        self.assertIn("There are: demo, book, run", done.stderr)
+        self.assertIn("Commands: demo, book, run", done.stderr)
 
     def test_a_wrong_option_is_a_mistake_in_the_typing(self):
         self.assertEqual(self.learn("test", "--al").returncode, 2)
@@ -130,7 +142,7 @@ class SmallHouse(unittest.TestCase):
         done = self.learn("play")
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertIn("The playground is at build/playground/playground.html", done.stdout)
-        self.assertIn("There: Play", done.stdout)
+        self.assertIn("press Play", done.stdout)
         self.assertIn("--target playground", self.calls())
         self.assertNotIn("--target book", self.calls())
         self.assertEqual(self.learn("play", "--server").returncode, 2)
@@ -172,7 +184,7 @@ class SmallHouse(unittest.TestCase):
             other.listen()
             done = self.learn("play", "--serve", str(other.getsockname()[1]))
         self.assertEqual(done.returncode, 1)
-        self.assertIn("is taken", done.stderr)
+        self.assertIn("is already in use", done.stderr)
         self.assertNotIn("--target playground", self.calls())
         self.assertIn("65535", self.learn("play", "--serve", "70000").stderr)
 
@@ -252,7 +264,7 @@ class SmallHouse(unittest.TestCase):
         done = self.learn("demo")
         self.assertEqual(done.returncode, 1)
         self.assertIn("log.h:7: error: [31moh", done.stderr)
-        self.assertIn("All of it: build/logs/build.log", done.stderr)
+        self.assertIn("Full log: build/logs/build.log", done.stderr)
 
     def test_packages_are_named_before_they_are_installed(self):
         (self.root / "bare").touch()
@@ -287,6 +299,50 @@ class SmallHouse(unittest.TestCase):
         self.learn("bench", "service")
         self.assertRegex(self.calls(), r"(?s)recommends libgmock-dev libnghttp2-dev\n"
                                        r".*cmake --preset release\n.*--target raftd service-load")
+
+    # ---- the plain Raft
+
+    def test_the_plain_raft_runs_before_other_packages_are_installed_and_before_cmake(self):
+        self.uninstall("g++", "libfmt-dev")
+        self.script(self.root / "raft-for-tests", f'echo "ran ${{0##*/}}" >>"{self.root}/calls"')
+        done = self.learn()
+        self.assertEqual(done.returncode, 0, done.stderr)
+        steps = re.findall(r"^(?:apt-get|g\+\+ -std|ran|cmake).*", self.calls(), re.MULTILINE)
+        self.assertEqual(steps[:4], [
+            "apt-get update",
+            "apt-get install -y --no-install-recommends g++",
+            "g++ -std=c++20 code/plain/membership/main.cpp -o build/plain-raft",
+            "ran plain-raft"])
+        self.assertRegex(steps[4], "^apt-get install .* libfmt-dev")
+        self.assertIn("ran raft-demo", steps)
+
+    def test_the_plain_raft_is_introduced_and_compiles_with_the_real_compiler(self):
+        (self.root / "tools/g++").unlink()
+        shutil.copytree(LEARN.parent / "code/plain", self.root / "code/plain")
+        done = self.learn()
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertRegex(done.stdout, "(?s)This is the Raft .*is elected leader"
+                                      ".*book 7A Bob: taken.*raft-demo")
+
+    def test_the_plain_raft_is_compiled_again_only_after_a_change(self):
+        header = self.root / "code/plain/membership/raft.h"
+        header.parent.mkdir(parents=True)
+        header.touch()
+        for _ in range(2):
+            self.assertIn("plain-raft", self.learn().stdout)
+        self.assertEqual(self.calls().count("-std=c++20"), 1)
+        header.touch()
+        self.learn()
+        self.assertEqual(self.calls().count("-std=c++20"), 2)
+
+    def test_a_plain_raft_that_does_not_compile_shows_the_error_or_the_old_compiler(self):
+        (self.root / "plain-broken").touch()
+        done = self.learn()
+        self.assertEqual(done.returncode, 1)
+        self.assertRegex(done.stderr, "(?s)raft.h:7: error: oh.*build/logs/plain-raft.log")
+        self.assertNotIn("cmake", self.calls())
+        self.script(self.root / "tools/g++", '[ "$1" = -dumpfullversion ] && echo 9.4.0')
+        self.assertIn("g++ 9.4.0 is too old", self.learn().stderr)
 
     # ---- tests
 
@@ -353,7 +409,7 @@ class SmallHouse(unittest.TestCase):
         done = self.learn("coverage")
         self.assertEqual(done.returncode, 1)
         self.assertIn("node.Oh", done.stderr)
-        self.assertIn("Tests have failed", done.stderr)
+        self.assertIn("Some tests failed", done.stderr)
         self.assertNotIn("export.json", done.stdout)
 
     def test_coverage_is_shown_and_its_verdict_is_the_exit_code(self):
@@ -361,7 +417,7 @@ class SmallHouse(unittest.TestCase):
         done = self.learn("coverage", "--all")
         self.assertEqual(done.returncode, 1)
         self.assertIn("build/coverage/export.json --all\n\n"
-                      "Line by line: build/coverage/html/index.html", done.stdout)
+                      "Line-by-line report: build/coverage/html/index.html", done.stdout)
         self.assertEqual(self.learn("coverage", "--everything").returncode, 2)
 
     def test_coverage_of_a_folder_builds_and_runs_that_folders_tests(self):
@@ -401,7 +457,7 @@ class SmallHouse(unittest.TestCase):
         for words in ("doctor now", "clean all", "book --open now", "play --serve 8000 now"):
             done = self.learn(*words.split())
             self.assertEqual(done.returncode, 2, words)
-            self.assertIn("is one word too many", done.stderr)
+            self.assertIn("unexpected argument", done.stderr)
 
     def test_all_demos_leave_no_trace(self):
         self.assertIn("raft demo all\n", self.learn("demo", "all").stdout)
@@ -458,18 +514,18 @@ class SmallHouse(unittest.TestCase):
         done = self.learn(**self.nobody())
         self.assertEqual(done.returncode, 1)
         self.assertIn("raft demo 6", done.stdout)
-        self.assertIn("takes an administrator:\n\n  apt-get install", done.stderr)
+        self.assertIn("administrator to run this command:\n\n  apt-get install", done.stderr)
         told = re.search(r"README.md \((.*)\)", done.stderr)[1]
         self.assertIn(f"\n## {told}\n", LEARN.with_name("README.md").read_text(encoding="utf-8"))
-        self.assertIn("the book is not made", done.stdout)
+        self.assertIn("The book was not built", done.stdout)
         self.assertNotIn("apt-get install -y", self.calls())
 
     @unittest.skipIf(os.geteuid() != 0, "who is not root cannot make a file that is not theirs")
     def test_anothers_finished_program_runs_and_an_unfinished_one_says_why_not(self):
         self.root.chmod(0o755)
         done = self.learn("run", "x", **self.nobody())
-        self.assertEqual(done.returncode, 1)
-        self.assertIn("where it may not write", done.stderr)
+        self.assertEqual(done.returncode, 4)  # see docs/exit-codes.md
+        self.assertIn("cannot write to its build directory", done.stderr)
         self.assertNotIn("mkdir", done.stderr)
         self.learn("run", "x")
         done = self.learn("run", "x", **self.nobody())
@@ -519,7 +575,7 @@ class SmallHouse(unittest.TestCase):
         os.killpg(learn.pid, signal.SIGINT)
         _, said = learn.communicate(timeout=60)
         self.assertEqual(learn.returncode, 130)
-        self.assertEqual(said, "Stopped. The same command goes on from here.\n")
+        self.assertEqual(said, "Interrupted. Run the same command again to resume.\n")
         self.assertEqual(self.left_of(learn), [])
 
     def test_whenever_ctrl_c_is_pressed_nothing_goes_on(self):
@@ -561,7 +617,7 @@ class SmallHouse(unittest.TestCase):
         slow.unlink()
         second = self.started("demo", encoding="utf-8", stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT)
-        self.assertIn("this one waits", second.stdout.readline())
+        self.assertIn("Waiting for another", second.stdout.readline())
         builds = self.calls().count("--build")
         self.assertEqual(builds, 1)
         os.killpg(first.pid, signal.SIGTERM)
@@ -577,7 +633,7 @@ class SmallHouse(unittest.TestCase):
         self.wait_until(lambda: slow.read_text(encoding="utf-8"))
         second = self.started("demo", encoding="utf-8", stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT)
-        self.assertIn("this one waits", second.stdout.readline())
+        self.assertIn("Waiting for another", second.stdout.readline())
         os.killpg(second.pid, signal.SIGINT)
         second.communicate(timeout=60)
         self.assertEqual((second.returncode, self.left_of(second)), (130, []))
