@@ -1,10 +1,10 @@
-// Chapter 1 as a program: copies without consensus go wrong, and liars are worse than failures.
+// Chapter 1's demo: two designs without consensus sell the same seat twice, and Raft does not.
 
-#include <fmt/format.h>
+#include <string>
+#include <variant>
+#include <vector>
 
-#include "background/oral_messages.h"
 #include "cli/console/telling.h"
-#include "core/majority.h"
 #include "simulation/catalogue.h"
 #include "simulation/stage.h"
 
@@ -13,86 +13,102 @@ namespace chapter_1 {
 
 constexpr ServerId S1{1}, S2{2}, S3{3};
 
-// Nothing is checked here: we want to see where it leads.
-Stage naive_stage(const char* node, const char* title) {
-  return Stage(
-      {.node = *find_node_type(node), .title = title, .servers = 3, .check_invariants = false});
+// The naive designs would violate an invariant before the run reaches its result.
+Stage naive_cluster(const char* node, const char* title) {
+  return Stage({.node = *find_node_type(node), .title = title, .check_invariants = false});
 }
 
-void tell_everyone(Telling& tell) {
-  Stage stage = naive_stage("naive-copy", "Tell everyone");
-  tell.heading("Tell everyone");
-  tell.say(
-      "Three servers keep the same table, so that it survives when one of them dies. Whoever "
-      "gets a write executes it and tells the others. Two clients write at the same time.");
-  stage.propose(S1, "x=1");
-  stage.propose(S2, "x=2");
+void book_at_two_servers(Stage& stage) {
+  stage.propose(S1, "book 7A Ada");
+  stage.propose(S2, "book 7A Bob");
   stage.deliver_all();
-  tell.show(stage);
-  tell.facts({{"S1 has", stage.store(S1).contents()}, {"S2 has", stage.store(S2).contents()}});
-  tell.claim(stage.store(S1) != stage.store(S2), "the copies differ, and nothing will repair them");
 }
 
-Stage next_takes_over(Telling& tell) {
-  Stage stage = naive_stage("naive-primary", "The next takes over");
-  tell.heading("The next takes over");
-  tell.say(
-      "So one server, the primary, takes all writes, and if it is silent for too long the next "
-      "one takes over. S1 is the primary. A partition cuts it off from the others.");
+void isolate_s1_and_fail_over(Stage& stage) {
   stage.partition({ServerSet{S1}, ServerSet{S2, S3}});
   stage.time_out(S2);
   stage.deliver_all();
-  tell.say("Silence is no proof of death. Both S1 and S2 now take writes.");
-  stage.propose(S1, "x=1");
-  stage.propose(S2, "x=2");
-  stage.deliver_all();
-  tell.show(stage);
-  tell.facts({{"S1 has", stage.store(S1).contents()}, {"S2 has", stage.store(S2).contents()}});
-  tell.claim(stage.store(S1) != stage.store(S2),
-             "each half of the cluster has a history of its own");
+}
+
+void show_bookings(Telling& tell, const Stage& stage) {
+  std::vector<std::vector<std::string>> rows = {{"", "seat 7A", "commands applied"}};
+  for (const ServerId server : stage.servers()) {
+    std::string commands;
+    for (const TraceEvent& event : stage.trace().events) {
+      const auto* applied = std::get_if<trace::Applied>(&event.what);
+      if (!applied || event.server != server || applied->command.empty()) continue;
+      commands += (commands.empty() ? "" : ", ") + applied->command + " (" + applied->result + ")";
+    }
+    const std::string owner = stage.store(server).get("7A");
+    rows.push_back({to_string(server), owner == "nothing" ? "free" : owner,
+                    commands.empty() ? "none" : commands});
+  }
+  tell.table(rows);
+}
+
+bool sold_twice(const Stage& stage) {
+  return stage.store(S1).get("7A") == "Ada" && stage.store(S2).get("7A") == "Bob";
+}
+
+void naive_replication(Telling& tell) {
+  tell.heading("Selling a seat twice");
+  tell.say(
+      "Three servers, S1 to S3, each keep a copy of a theater's bookings. The command \"book 7A "
+      "Ada\" gives seat 7A to Ada if it's free, and returns ok or taken. We'll try three designs. "
+      "In each, Ada books 7A at S1 while Bob books it at S2.");
+  tell.say(
+      "The tables show who has the seat on each server, and the commands that the server applied, "
+      "in order, with their results. Below each table is a claim that this program checks, marked "
+      "ok or FAILED.");
+  tell.say("Design 1: naive replication. Any server applies a command, then forwards it.");
+  Stage stage = naive_cluster("naive-copy", "Chapter 1: naive replication");
+  book_at_two_servers(stage);
+  show_bookings(tell, stage);
+  tell.claim(sold_twice(stage),
+             "7A is sold twice: S1 and S2 applied the commands in different orders");
+}
+
+Stage primary_backup(Telling& tell) {
+  Stage stage = naive_cluster("naive-primary", "Chapter 1: split brain");
+  tell.about(stage);
+  tell.say(
+      "Design 2: primary-backup. Only the primary, S1, accepts commands. A network failure (a "
+      "partition) isolates it, so S2 times out and takes over as primary. But S1 is still "
+      "running.");
+  isolate_s1_and_fail_over(stage);
+  book_at_two_servers(stage);
+  show_bookings(tell, stage);
+  tell.claim(sold_twice(stage), "7A is sold twice: there were two primaries (split brain)");
+  tell.new_stage();
   return stage;
 }
 
-void count_majorities(Telling& tell) {
-  tell.heading("What would have helped");
+void majority(Telling& tell) {
   tell.say(
-      "S1 was alone. Had it asked for the consent of a majority, it would have got none: two of "
-      "three were on the other side. Two majorities of the same servers always share one.");
-  std::string table = "servers   majority   may fail\n";
-  for (unsigned n = 1; n <= 7; ++n) {
-    table += fmt::format("{:>7} {:>10} {:>10}\n", n, majority_of(n), failures_survived_by(n));
-  }
-  tell.picture(table);
-}
-
-void hold_a_council(Telling& tell) {
-  tell.heading("Liars");
-  tell.say(
-      "All this is about servers that stop. Servers that lie are another matter: the Byzantine "
-      "generals of Lamport, Shostak and Pease, one traitor among them, here S3.");
-  for (const unsigned generals : {3u, 4u}) {
-    const Council council{.generals = generals, .rounds = 1, .traitors = {S3}};
-    const CouncilResult result = deliberate(council);
-    const bool obeyed = holds_ic2(council, result);
-    tell.claim(obeyed == (generals == 4),
-               fmt::format("{} generals, {} messages: the loyal lieutenants {} the loyal commander",
-                           generals, result.messages, obeyed ? "obey" : "do not obey"));
-  }
-  tell.say(
-      "Raft does not try this. It takes every server at its word, and asks only that a majority "
-      "of them is alive.");
+      "Design 3: Raft. S1 is the leader until the same partition isolates it, and the other two "
+      "elect S2. This time, a command is applied only after a majority, two of the three servers, "
+      "has stored it.");
+  Stage stage({.node = *find_node_type("plain-safety")});
+  stage.time_out(S1);
+  stage.deliver_all();
+  isolate_s1_and_fail_over(stage);
+  book_at_two_servers(stage);
+  stage.heartbeat(S2);
+  stage.deliver_all();
+  show_bookings(tell, stage);
+  tell.claim(
+      stage.store(S1).values().empty() && stage.store(S2).get("7A") == "Bob" && !stage.violation(),
+      "7A is sold once: S1 can't reach a majority, so Ada gets no confirmation");
 }
 
 }  // namespace chapter_1
 
 int demo_background(Telling& tell) {
   using namespace chapter_1;
-  tell_everyone(tell);
-  tell.new_stage();
-  const Stage split = next_takes_over(tell);
-  count_majorities(tell);
-  hold_a_council(tell);
-  return tell.end(split);
+  naive_replication(tell);
+  const Stage split_brain = primary_backup(tell);
+  majority(tell);
+  return tell.end(split_brain);
 }
 
 }  // namespace raft

@@ -1,9 +1,12 @@
-// Chapter 2 as a program: a leader is elected, falls silent, is replaced, and comes back.
-
-#include "cli/console/telling.h"
+// Chapter 2's demo: a leader is elected, crashes, is replaced, and restarts as a follower.
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "cli/console/telling.h"
 #include "simulation/catalogue.h"
 #include "simulation/stage.h"
 
@@ -14,73 +17,113 @@ using namespace std::chrono_literals;
 
 bool has_leader(const Stage& stage) { return stage.leader().has_value(); }
 
-// How many elections five servers need for their first leader, if timeouts are drawn from this
-// range.
-std::string elections_needed(std::uint64_t seed, std::uint32_t shortest, std::uint32_t longest) {
-  Stage stage({.node = *find_node_type("election"),
-               .servers = 5,
-               .seed = seed,
-               .timing = {.election_timeout_min = shortest, .election_timeout_max = longest},
-               .record = false});
-  stage.run_until(has_leader, 10s);
-  Term latest;
-  for (const ServerId server : stage.servers()) {
-    latest = std::max(latest, stage.view(server).term_and_vote.current_term);
-  }
-  return fmt::format("{} {}", latest.value, latest == Term{1} ? "election" : "elections");
+bool all_know_the_leader(const Stage& stage) {
+  const ServerSet servers = stage.servers();
+  return has_leader(stage) && std::all_of(servers.begin(), servers.end(), [&](ServerId server) {
+           return !stage.running(server) || stage.view(server).leader == stage.leader();
+         });
 }
 
-void resolve_split_votes(Telling& tell) {
-  tell.heading("Why election timeouts are random");
+Term term_of(const Stage& stage, ServerId server) {
+  return stage.view(server).term_and_vote.current_term;
+}
+
+// Returns false if no leader was elected.
+bool first_election(Telling& tell, Stage& stage) {
+  tell.heading("The first election");
   tell.say(
-      "If all five have the same timeout, all become candidates at once and vote for themselves. "
-      "Ten seconds of trying, or until somebody leads:");
-  tell.facts({{"everybody waits 150 ms", elections_needed(1, 150, 150)},
-              {"150 to 155 ms", elections_needed(1, 150, 155)},
-              {"150 to 300 ms, as in the paper", elections_needed(1, 150, 300)}});
+      "Three servers run chapter 2's code. In the tables, each server has a column, and time runs "
+      "downward in simulated milliseconds. A message takes 10 ms. Lines marked ok are claims that "
+      "this program has checked.");
+  tell.say(
+      "A term is a numbered round of voting. Every server starts as a follower in term 0, with a "
+      "random election timeout of 150 to 300 ms. The first to time out becomes a candidate: it "
+      "starts a new term, votes for itself and sends RequestVote to the others.");
+  const bool elected = stage.run_until(all_know_the_leader, 10s);
+  tell.show(stage);
+  tell.claim(elected, "a candidate won a majority of the votes and is now the leader");
+  return elected;
+}
+
+void crash_leader(Telling& tell, Stage& stage, ServerId leader) {
+  const Term term = term_of(stage, leader);
+  tell.heading("The leader crashes");
+  tell.say(fmt::format(
+      "{} sends a heartbeat every 50 ms, which resets the followers' election timers. When it "
+      "crashes, the heartbeats stop and a follower times out.",
+      to_string(leader)));
+  stage.run_for(120ms);
+  tell.skip(stage);
+  stage.crash(leader);
+  const bool elected = stage.run_until(all_know_the_leader, 10s);
+  tell.show(stage);
+  tell.claim(elected && term_of(stage, *stage.leader()) > term,
+             "the other two are still a majority, and elect a leader in a higher term");
+}
+
+void restart_old_leader(Telling& tell, Stage& stage, ServerId server) {
+  tell.heading("The old leader restarts");
+  tell.say(fmt::format(
+      "{0} was in term {1} when it crashed, but it restarts in term 0. Chapter 2's server keeps "
+      "its term and vote only in memory, so a crash erases both. The next heartbeat brings {0} "
+      "up to the current term.",
+      to_string(server), term_of(stage, server).value));
+  stage.run_for(20ms);
+  tell.skip(stage);
+  stage.restart(server);
+  const bool follows = stage.run_until(all_know_the_leader, 10s);
+  tell.show(stage);
+  tell.claim(follows && stage.view(server).role == RoleName::follower,
+             fmt::format("{} is now in term {} and follows the new leader", to_string(server),
+                         term_of(stage, server).value));
+  tell.say(
+      "Forgetting is unsafe, because a restarted server could vote twice in one term. Chapter 4 "
+      "fixes that by saving the term and vote to disk.");
+}
+
+// Runs a new cluster with election timeouts in this range until it has a leader.
+std::vector<std::string> try_timeouts(std::uint64_t seed, std::uint32_t min, std::uint32_t max) {
+  Stage stage({.node = *find_node_type("plain-election"),
+               .seed = seed,
+               .timing = {.election_timeout_min = min, .election_timeout_max = max},
+               .record = false});
+  const bool elected = stage.run_until(has_leader, 10s);
+  Term highest;
+  for (const ServerId server : stage.servers()) highest = std::max(highest, term_of(stage, server));
+  return {min == max ? fmt::format("always {} ms", min) : fmt::format("{} to {} ms", min, max),
+          to_string(highest), elected ? fmt::format("after {} ms", stage.now() / 1ms) : "none"};
+}
+
+void split_votes(Telling& tell, std::uint64_t seed) {
+  tell.heading("Split votes and randomized timeouts");
+  tell.say(
+      "If all three servers time out together, each votes for itself and none gets a majority. "
+      "Here are three new clusters, each given ten seconds to elect a leader:");
+  tell.table({{"election timeout", "terms used", "leader"},
+              try_timeouts(seed, 150, 150),
+              try_timeouts(seed, 150, 155),
+              try_timeouts(seed, 150, 300)});
+  tell.say(
+      "With equal timeouts, the vote splits in every term. A range much wider than the message "
+      "delay usually lets one candidate collect its votes before another server times out.");
 }
 
 }  // namespace chapter_2
 
 int demo_election(Telling& tell) {
   using namespace chapter_2;
-  Stage stage({.node = *find_node_type("election"),
+  const std::uint64_t seed = tell.seed(7);
+  Stage stage({.node = *find_node_type("plain-election"),
                .title = "Chapter 2: leader election",
-               .servers = 5,
-               .seed = tell.seed(7)});
+               .servers = 3,
+               .seed = seed});
   tell.about(stage);
-  tell.heading("Nobody leads");
-  tell.say(
-      "Five servers have just started. Each waits to hear from a leader, and picks at random how "
-      "long it will wait.");
-  stage.run_until(has_leader, 2s);
-  stage.run_for(15ms);
-  tell.show(stage);
-  tell.claim(has_leader(stage), "one server asked first, and a majority said yes");
-
-  const ServerId first = *stage.leader();
-  tell.heading("The leader falls silent");
-  tell.say(fmt::format("{} crashes. Its heartbeats stop, and one of the others times out.",
-                       to_string(first)));
-  stage.run_for(100ms);
-  tell.skip(stage);
-  stage.crash(first);
-  stage.run_until(has_leader, 2s);
-  stage.run_for(15ms);
-  tell.show(stage);
-  tell.claim(has_leader(stage) && stage.leader() != first, "another leads, in a later term");
-
-  tell.heading("The old leader returns");
-  tell.say(fmt::format("{} starts again and hears of the new term from the first heartbeat.",
-                       to_string(first)));
-  stage.restart(first);
-  stage.run_for(60ms);
-  tell.show(stage, Detail::milestones);
-  tell.claim(stage.view(first).role == RoleName::follower, "it follows");
-  tell.show_servers(stage);
-
+  if (!first_election(tell, stage)) return tell.end(stage);
+  const ServerId first_leader = *stage.leader();
+  crash_leader(tell, stage, first_leader);
+  restart_old_leader(tell, stage, first_leader);
   tell.new_stage();
-  resolve_split_votes(tell);
+  split_votes(tell, seed);
   return tell.end(stage);
 }
 

@@ -1,11 +1,17 @@
-// Chapter 6 as a program: the whole cluster, its clients, and everything that can happen to them.
+// Chapter 6's demo: five servers and their clients go through a partition, a crash, a slow disk and
+// a membership change. It is the first demo that ./learn shows, so it assumes no knowledge of Raft.
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <string>
 #include <vector>
 
+#include "cli/console/narrated_run.h"
 #include "cli/console/telling.h"
+#include "linearizability/linearizability.h"
 #include "simulation/catalogue.h"
 #include "simulation/stage.h"
 
@@ -14,162 +20,120 @@ namespace chapter_6 {
 
 using namespace std::chrono_literals;
 
-constexpr ServerId S3{3}, S4{4}, S6{6};
+constexpr ServerId S6{6};
 
-bool has_leader(const Stage& stage) { return stage.leader().has_value(); }
-
-// Acknowledged writes of which the store knows nothing. Every write of a client has a value of its
-// own, so a write is accounted for if its entry stands in the log that all members executed.
-std::size_t lost_writes(const Stage& stage, ServerId member) {
-  std::vector<std::string> executed;
-  const View view = stage.view(member);
-  for (const Entry& entry : view.log->from(LogIndex{1})) {
-    executed.emplace_back(entry.command.bytes());
-  }
-  std::sort(executed.begin(), executed.end());
-  return static_cast<std::size_t>(std::count_if(
-      stage.history().begin(), stage.history().end(), [&](const Operation& operation) {
-        return operation.outcome == OperationOutcome::ok &&
-               !std::binary_search(executed.begin(), executed.end(), operation.command);
-      }));
-}
-
-// The times in which no client got an answer, if they lasted.
-std::vector<std::pair<VirtualTime, VirtualTime>> silences(const Stage& stage) {
-  std::vector<VirtualTime> answers;
-  for (const Operation& operation : stage.history()) {
-    if (operation.outcome == OperationOutcome::ok) answers.push_back(*operation.returned);
-  }
-  std::sort(answers.begin(), answers.end());
-  std::vector<std::pair<VirtualTime, VirtualTime>> found;
-  for (std::size_t i = 1; i < answers.size(); ++i) {
-    if (answers[i] - answers[i - 1] > 100ms) found.emplace_back(answers[i - 1], answers[i]);
-  }
-  return found;
-}
-
-void cut_off_the_leader(Telling& tell, Stage& stage) {
-  const ServerId leader = *stage.leader();
-  tell.heading("The leader is cut off");
-  tell.say(
-      fmt::format("A partition leaves {} alone. It still believes that it leads, but can commit "
-                  "nothing. The other four elect a new leader, and the clients find it.",
-                  to_string(leader)));
-  stage.partition({ServerSet{leader}, stage.servers().without(leader)});
-  stage.run_for(700ms);
+void isolate_the_leader(Stage& stage, NarratedRun& run) {
+  const ServerId old_leader = run.await_leader(stage.servers());
+  const std::string name = to_string(old_leader);
+  const ServerSet others = stage.servers().without(old_leader);
+  run.event(fmt::format("A network failure (a partition) isolates {}.", name));
+  stage.partition({ServerSet{old_leader}, others});
+  const LogIndex bobs_index = run.propose(old_leader, "book 7B Bob");
+  run.event(fmt::format("{} appends \"book 7B Bob\", but can't reach a majority.", name));
+  const ServerId leader = run.await_leader(others);
+  run.commit(leader, "book 7A Kim");
+  run.run_for(300ms);
+  run.event("The partition heals.");
   stage.heal();
-  stage.run_for(200ms);
-  tell.show(stage, Detail::milestones);
-  tell.claim(stage.view(leader).role == RoleName::follower,
-             "after the repair the old leader follows");
+  const LogIndex committed = stage.view(leader).commit_index;
+  run.await(name + " deletes Bob's entry", [&] {
+    const View view = stage.view(old_leader);
+    return view.leader == leader && view.commit_index >= committed &&
+           view.log->contains(bobs_index) &&
+           (*view.log)[bobs_index].command.bytes() != "book 7B Bob";
+  });
+  run.event(fmt::format("{} now follows {}, and has deleted Bob's uncommitted entry.", name,
+                        to_string(leader)));
 }
 
-void crash_and_restart(Telling& tell, Stage& stage) {
-  const ServerId victim = stage.leader() == S3 ? S4 : S3;
-  tell.heading("A crash and a restart");
-  tell.say(
-      fmt::format("{} stops at once, and comes back with what its disk holds. The leader sends it "
-                  "what it missed.",
-                  to_string(victim)));
-  stage.crash(victim);
-  stage.run_for(400ms);
-  const LogIndex behind = stage.view(victim).commit_index;
-  stage.restart(victim);
-  stage.run_for(300ms);
-  tell.show(stage, Detail::milestones);
-  tell.claim(stage.view(victim).commit_index > behind, "it has caught up");
+void crash_a_follower(Stage& stage, NarratedRun& run, ServerId follower) {
+  const std::string name = to_string(follower);
+  const auto commit_index = [&] {
+    return stage.view(run.await_leader(stage.servers())).commit_index;
+  };
+  run.run_for(200ms);
+  const LogIndex before = commit_index();
+  run.event(fmt::format("{} crashes.", name));
+  stage.crash(follower);
+  run.run_for(400ms);
+  const LogIndex committed = commit_index();
+  run.event(fmt::format("{} restarts. The other four have committed {} entries without it.", name,
+                        committed.value - before.value));
+  stage.restart(follower);
+  run.await(name + " catches up", [&] { return stage.applied(follower) >= committed; });
+  run.event(fmt::format("{} has caught up.", name));
 }
 
-// The mean time from call to answer of the operations called since `begin`, in microseconds.
-std::int64_t latency(const Stage& stage, VirtualTime begin) {
-  std::int64_t sum = 0, count = 0;
+// Runs for `time`, and returns the mean latency of the operations that completed in it, in ms.
+std::int64_t measure_latency(const Stage& stage, NarratedRun& run, VirtualTime time) {
+  const VirtualTime start = stage.now();
+  run.run_for(time);
+  VirtualTime sum{0};
+  std::int64_t count = 0;
   for (const Operation& operation : stage.history()) {
-    if (operation.called < begin || operation.outcome != OperationOutcome::ok) continue;
-    sum += (*operation.returned - operation.called).count();
+    if (operation.called < start || operation.outcome != OperationOutcome::ok) continue;
+    sum += *operation.returned - operation.called;
     ++count;
   }
-  return count == 0 ? 0 : sum / count;
+  return count == 0 ? 0 : (sum / count + 500us) / 1ms;
 }
 
-void slow_one_down(Telling& tell, Stage& stage) {
-  const ServerId slow = stage.leader() == S4 ? S3 : S4;
-  tell.heading("One is slow");
-  tell.say(
-      fmt::format("Every write to {}'s disk takes 40 ms from now on. A command waits for the "
-                  "fastest majority, so the clients hardly notice.",
-                  to_string(slow)));
-  const VirtualTime before = stage.now();
-  stage.run_for(400ms);
-  const std::int64_t usual = latency(stage, before);
-  stage.set_disk(slow, {.sync_min = 40ms, .sync_max = 40ms}, "slow");
-  const VirtualTime since = stage.now();
-  stage.run_for(400ms);
-  tell.facts(
-      {{"mean answer before", fmt::format("{}.{:02} ms", usual / 1000, usual % 1000 / 10)},
-       {"mean answer with the slow disk", fmt::format("{}.{:02} ms", latency(stage, since) / 1000,
-                                                      latency(stage, since) % 1000 / 10)}});
-  stage.set_disk(slow, {}, "well");
-  tell.skip(stage);
-}
-
-void replace_a_member(Telling& tell, Stage& stage) {
-  const ServerId leader = *stage.leader();
-  const ServerId leaving = leader == ServerId{5} ? ServerId{4} : ServerId{5};
-  tell.heading("A member is replaced");
-  tell.say(
-      fmt::format("S6 joins, catches up, and becomes a voter; then {} is removed and switched off.",
-                  to_string(leaving)));
+void replace_a_slow_follower(Stage& stage, NarratedRun& run, ServerId follower) {
+  const std::string name = to_string(follower);
+  const std::int64_t before = measure_latency(stage, run, 400ms);
+  run.event(name + "'s disk slows down to 40 ms per write. Commits don't wait for it.");
+  stage.set_disk(follower, {.sync_min = 40ms, .sync_max = 40ms}, "slow");
+  const std::int64_t after = measure_latency(stage, run, 400ms);
+  run.event(fmt::format("The mean response time was {} ms, and is now {} ms.", before, after));
   stage.join(S6);
-  stage.reconfigure(leader, ServerSet::first(6));
-  stage.run_for(300ms);
-  stage.reconfigure(leader, ServerSet::first(6).without(leaving));
-  stage.run_for(300ms);
-  stage.crash(leaving);
-  tell.show(stage, Detail::milestones);
-  tell.claim(stage.view(leader).members.voters == ServerSet::first(6).without(leaving),
-             "five voters, one of them new");
+  const ServerSet voters = stage.servers().without(follower);
+  const ServerId leader = run.await_leader(voters);
+  run.start_change(leader, voters);
+  run.await_configuration(leader, voters);
+  run.event(fmt::format("A new server, S6, has replaced {}, which we shut down.", name));
+  stage.crash(follower);
 }
 
-// Messages that the network lost although link and receiver were well.
-std::uint64_t lost_by_chance(const Stage& stage) {
-  return static_cast<std::uint64_t>(std::count_if(
-      stage.trace().events.begin(), stage.trace().events.end(), [](const TraceEvent& event) {
-        const auto* lost = std::get_if<trace::Lost>(&event.what);
-        return lost && lost->reason == trace::LossReason::lost;
-      }));
-}
-
-void sum_up(Telling& tell, const Stage& stage) {
-  const ServerId leader = *stage.leader();
-  bool equal = true;
-  for (const ServerId member : stage.view(leader).members.voters) {
-    equal &= stage.store(member) == stage.store(leader);
-  }
-  std::size_t answered = 0;
+// The longest time between two successful responses to the background clients.
+VirtualTime longest_outage(const Stage& stage) {
+  std::vector<VirtualTime> responses;
   for (const Operation& operation : stage.history()) {
-    answered += operation.outcome == OperationOutcome::ok;
+    if (operation.outcome == OperationOutcome::ok) responses.push_back(*operation.returned);
   }
-  const std::size_t lost = lost_writes(stage, leader);
-  tell.heading("What came of it");
-  std::vector<std::pair<std::string, std::string>> facts{
-      {"operations answered", std::to_string(answered)},
-      {"outcome unknown to the client", std::to_string(stage.history().size() - answered)},
-      {"answered and then lost", std::to_string(lost)},
-      {"messages", fmt::format("{}, of which {} did not arrive", stage.counts().messages_sent,
-                               stage.counts().messages_lost)},
-      {"lost by the network itself", std::to_string(lost_by_chance(stage))},
-      {"to a cut link or a server that was down",
-       std::to_string(stage.counts().messages_lost - lost_by_chance(stage))},
-      {"elections", fmt::format("{}, of which {} won", stage.counts().elections_begun,
-                                stage.counts().elections_won)}};
-  for (const auto& [from, to] : silences(stage)) {
-    facts.emplace_back("no answer for",
-                       fmt::format("{} ms, from {} ms on", (to - from) / 1ms, from / 1ms));
+  std::sort(responses.begin(), responses.end());
+  VirtualTime longest{0};
+  for (std::size_t i = 1; i < responses.size(); ++i) {
+    longest = std::max(longest, responses[i] - responses[i - 1]);
   }
-  tell.facts(facts);
-  tell.show_servers(stage);
-  tell.claim(equal, "all members hold the same table: " + stage.store(leader).contents());
-  tell.claim(lost == 0, "nothing that a client was told is lost");
+  return longest;
+}
+
+void show_result(Telling& tell, const Stage& stage, ServerId leader) {
+  const ServerSet voters = stage.view(leader).members.voters;
+  std::vector<std::vector<std::string>> rows = {
+      {"", "role", "term", "entries applied", "seat 7A", "seat 7B"}};
+  bool equal = true;
+  for (const ServerId server : voters) {
+    const auto owner = [&](const char* seat) {
+      return stage.store(server).values().contains(seat) ? stage.store(server).get(seat) : "free";
+    };
+    rows.push_back({to_string(server), role_or_crashed(stage, server),
+                    to_string(stage.view(server).term_and_vote.current_term),
+                    to_string(stage.applied(server)), owner("7A"), owner("7B")});
+    equal = equal && stage.store(server) == stage.store(leader);
+  }
+  tell.table(rows);
+
+  const Linearizability history = check_linearizability(stage.history());
+  tell.say(fmt::format(
+      "The background clients made {} requests, and {} timed out with an unknown outcome. The "
+      "longest outage lasted {} ms. This program then checked:",
+      history.operations, history.unknown_outcomes, longest_outage(stage) / 1ms));
+  tell.claim(equal && voters.contains(S6), "all five servers have the same state");
+  tell.claim(stage.store(leader).get("7A") == "Ada" && !stage.store(leader).values().contains("7B"),
+             "Ada's committed booking survived, and Bob's was never applied");
+  tell.claim(history.verdict == Verdict::linearizable,
+             "a single server could have given the same responses (linearizability)");
 }
 
 }  // namespace chapter_6
@@ -177,31 +141,38 @@ void sum_up(Telling& tell, const Stage& stage) {
 int demo_cluster(Telling& tell) {
   using namespace chapter_6;
   Stage stage(
-      {.node = *find_node_type("raft"),
+      {.node = *find_node_type("plain-membership"),
        .title = "Chapter 6: the whole cluster",
        .servers = 5,
        .seed = tell.seed(11),
-       .network = {{.delay_min = 3ms, .delay_max = 9ms, .loss = 5'000, .duplication = 5'000}},
+       .network = {{.delay_min = 3ms, .delay_max = 9ms, .loss = 10'000, .duplication = 10'000}},
        .disk = {.sync_min = 100us, .sync_max = 900us}});
   tell.about(stage);
-  tell.heading("Five servers, three clients");
+  tell.heading("The whole cluster");
   tell.say(
-      "The network takes 3 to 9 ms, loses one message in two hundred and duplicates as many. The "
-      "clients read and write three keys.");
-  stage.run_until(has_leader, 2s);
+      "Five simulated servers, S1 to S5, use Raft to keep copies of a theater's bookings. They "
+      "elect a leader for a numbered term. The leader appends each command to a log, and commits "
+      "it once a majority has stored it. Every server then applies it. \"book 7A Ada\" gives seat "
+      "7A to Ada if it's free, and returns ok or taken.");
+  tell.say(
+      "Ada, Bob and Kim try to book seats, while three background clients read and write other "
+      "data. The network loses 1% of messages and duplicates 1%. Times are simulated "
+      "milliseconds.");
+  NarratedRun run(tell, stage);
+  const ServerId first_leader = run.await_leader(stage.servers());
   stage.add_clients(3, {});
-  stage.run_for(300ms);
-  tell.show(stage, Detail::milestones);
+  run.commit(first_leader, "book 7A Ada");
+  run.run_for(200ms);
+  isolate_the_leader(stage, run);
 
-  cut_off_the_leader(tell, stage);
-  crash_and_restart(tell, stage);
-  slow_one_down(tell, stage);
-  replace_a_member(tell, stage);
+  const ServerSet followers = stage.servers().without(run.await_leader(stage.servers()));
+  auto follower = followers.without(first_leader).begin();
+  crash_a_follower(stage, run, *follower);
+  replace_a_slow_follower(stage, run, *++follower);
 
   stage.stop_clients();
-  stage.run_for(1s);
-  tell.skip(stage);
-  sum_up(tell, stage);
+  run.run_for(1s);
+  show_result(tell, stage, run.await_leader(stage.servers()));
   return tell.end(stage);
 }
 

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "cli/console/exit_code.h"
+#include "cli/console/narrated_run.h"
 #include "simulation/catalogue.h"
 
 namespace raft::telling_test {
@@ -76,7 +77,7 @@ TEST(Telling, AnInvariantThatNobodyExpectedToBreakFailsTheDemoAndIsExplained) {
 
 TEST(Telling, AnInvariantThatWasToBreakMustBreak) {
   const Told it = told([](Telling& tell) { return tell.end(stage(), "Vote Stability"); });
-  EXPECT_EQ(it.text, "  FAILED Vote Stability is broken\n");
+  EXPECT_EQ(it.text, "  FAILED Vote Stability is violated\n");
   EXPECT_EQ(it.code, exit_failed);
   const Told broken = told(
       [](Telling& tell) { return tell.end(stage_where_a_vote_is_broken(), "Vote Stability"); });
@@ -97,7 +98,7 @@ TEST(Telling, ARunWithFewerEventsIsTakenForANewOne) {
     return tell.end(new_run);
   });
   const std::string after = it.text.substr(it.text.find("Once more."));
-  EXPECT_THAT(after, AllOf(HasSubstr("stands, term 1"), Not(HasSubstr("leader"))));
+  EXPECT_THAT(after, AllOf(HasSubstr("candidate, term 1"), Not(HasSubstr("leader"))));
 }
 
 TEST(Telling, ALineOfAPictureThatIsEmptyStaysEmpty) {
@@ -106,6 +107,64 @@ TEST(Telling, ALineOfAPictureThatIsEmptyStaysEmpty) {
     return tell.end(stage());
   });
   EXPECT_EQ(it.text, "  above\n\n  below\n");
+}
+
+TEST(Telling, EachNotationIsExplainedOnceUnderTheFirstTableThatUsesIt) {
+  Stage s = stage();
+  const Told it = told([&](Telling& tell) {
+    s.time_out(S1);
+    tell.show(s);
+    tell.say("Later.");
+    s.deliver_all();
+    tell.show(s);
+    return tell.end(s);
+  });
+  const std::size_t later = it.text.find("Later.");
+  EXPECT_THAT(it.text.substr(0, later),
+              AllOf(HasSubstr("Legend: │ follower   ┊ candidate"), Not(HasSubstr("┃ leader"))));
+  EXPECT_THAT(
+      it.text.substr(later),
+      AllOf(HasSubstr("Legend: ┃ leader"), HasSubstr("1:- = a no-op of term 1"),
+            HasSubstr("#1 = log index 1"), Not(HasSubstr("┊ candidate")), Not(HasSubstr("[ ]"))));
+}
+
+TEST(Telling, ATimelineEndsAtTheFirstStepThatFails) {
+  Stage s = stage();
+  const Told it = told([&](Telling& tell) {
+    NarratedRun run(tell, s);
+    run.commit(S1, "book 7A Ada");  // S1 is a follower
+    run.event("Ada has her seat.");
+    return tell.end(s);
+  });
+  EXPECT_EQ(it.text, "  FAILED the leader accepts \"book 7A Ada\"\n");
+  EXPECT_EQ(it.code, exit_failed);
+}
+
+TEST(Telling, LogsAreAlignedByIndex) {
+  Stage s = stage();
+  s.time_out(S1);
+  s.deliver_all();
+  s.propose(S1, "book 7A Ada");
+  s.deliver({.to = S2});
+  s.crash(S2);
+  const Told it = told([&](Telling& tell) {
+    tell.show_logs(s);
+    return tell.end(s);
+  });
+  EXPECT_EQ(it.text,
+            "      role      term  commit  index 1  index 2\n"
+            "  S1  leader    1     1       1:-      1:\"book 7A Ada\"\n"
+            "  S2  crashed   1     1       1:-      1:\"book 7A Ada\"\n"
+            "  S3  follower  1     1       1:-\n");
+}
+
+TEST(Telling, ConsecutiveEventsFormOneTimeline) {
+  const Told it = told([](Telling& tell) {
+    tell.event(std::chrono::microseconds(7'900), "S1 crashes.");
+    tell.event(std::chrono::seconds(2), "S1 restarts.");
+    return tell.end(stage());
+  });
+  EXPECT_EQ(it.text, "     7 ms  S1 crashes.\n  2000 ms  S1 restarts.\n");
 }
 
 TEST(Telling, ATraceThatCannotBeWrittenIsBadInput) {

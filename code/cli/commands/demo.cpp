@@ -28,18 +28,18 @@ struct DemoChoice {
 };
 
 constexpr std::array<Demo, 12> all_demos = {{
-    {1, "01-background", "copies without consensus drift apart", demo_background},
-    {2, "02-election", "five servers choose one leader", demo_election},
-    {3, "03-replication", "one log on every server", demo_replication},
-    {4, "04-safety", "what is committed stays", demo_safety},
-    {5, "05-membership", "servers come and go", demo_membership},
+    {1, "01-background", "without consensus, a seat is sold twice", demo_background},
+    {2, "02-election", "three servers elect a leader", demo_election},
+    {3, "03-replication", "the leader replicates and repairs logs", demo_replication},
+    {4, "04-safety", "three rules that protect committed entries", demo_safety},
+    {5, "05-membership", "adding, removing and replacing servers", demo_membership},
     {6, "06-cluster", "the whole cluster, with faults and clients", demo_cluster},
-    {7, "07-storage", "what a disk forgets, and a log that does not", demo_storage},
-    {8, "08-compaction", "the state takes the place of the log", demo_compaction},
-    {9, "09-clients", "commands that count once, reads that are not old", demo_clients},
-    {10, "10-availability", "a cluster that stays at work", demo_availability},
-    {11, "11-store", "a store that programs can share", demo_store},
-    {12, "12-security", "a cluster that asks who is there", demo_security},
+    {7, "07-storage", "a write-ahead log that survives crashes", demo_storage},
+    {8, "08-compaction", "snapshots replace old log entries", demo_compaction},
+    {9, "09-clients", "exactly-once commands and linearizable reads", demo_clients},
+    {10, "10-availability", "staying available during network faults", demo_availability},
+    {11, "11-store", "a replicated key-value service", demo_store},
+    {12, "12-security", "authentication and authorization", demo_security},
 }};
 
 bool is_called(const Demo& demo, std::string_view name) {
@@ -76,7 +76,7 @@ int demo_command(const DemoChoice& choice) {
   const bool all = choice.which == "all";
   if (all && !choice.trace_file.empty()) {
     return refuse(
-        "--trace names one file, and 'all' is several demos: name the demo that you want");
+        "--trace names one file, but 'all' runs several demos; choose one demo to record");
   }
   int worst = exit_good;
   bool found = false;
@@ -88,7 +88,7 @@ int demo_command(const DemoChoice& choice) {
     if (worst == exit_interrupted) break;
   }
   if (!found) {
-    return refuse(fmt::format("there is no demo '{}'{}; choose from{}\nor say 'all'", choice.which,
+    return refuse(fmt::format("there is no demo '{}'{}; choose from{}\nor 'all'", choice.which,
                               perhaps(choice.which), all_names()));
   }
   return worst;
@@ -98,27 +98,27 @@ int demo_command(const DemoChoice& choice) {
 
 constexpr const char* demo_examples = R"(Examples:
   raft demo 2                          also: raft demo election
-  raft demo 6 --seed 3                 the same story with another course of events
-  raft demo 4 --trace story.svg        draw it as a space-time diagram, too
+  raft demo 6 --seed 3                 use different random timeouts and faults
+  raft demo 4 --trace run.svg          also draw a space-time diagram
   raft demo all)";
 
 }  // namespace
 
 void add_demo(CLI::App& app, Chosen& chosen) {
   const auto options = std::make_shared<DemoChoice>();
-  CLI::App& command = *app.add_subcommand("demo", "Tell a chapter's story");
-  std::string text = "The demos:\n";
+  CLI::App& command = *app.add_subcommand("demo", "Run a chapter's demo");
+  std::string text = "Demos:\n";
   for (const Demo& demo : all_demos) {
-    text += fmt::format("  {}  {:<12} {}\n", demo.number, demo.slug.substr(3), demo.title);
+    text += fmt::format(" {:>2}  {:<12} {}\n", demo.number, demo.slug.substr(3), demo.title);
   }
   command.footer(text + "\n" + demo_examples);
-  command.add_option("DEMO", options->which, "Its number or name, or 'all'")->required();
-  command.add_option("--seed", options->seed, "Let chance begin elsewhere")
+  command.add_option("DEMO", options->which, "Demo number or name, or 'all'")->required();
+  command.add_option("--seed", options->seed, "Seed for the random number generator")
       ->check(whole_number())
       ->type_name("N");
   command
       .add_option("--trace", options->trace_file,
-                  "Record the run: .html (player), .svg, .jsonl or .txt")
+                  "Write a trace: .html (player), .svg, .jsonl or .txt")
       ->type_name("OUT");
   choose(command, chosen, options, demo_command);
 }

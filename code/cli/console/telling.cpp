@@ -9,6 +9,7 @@
 #include "cli/console/refuse.h"
 #include "cli/console/server_table.h"
 #include "cli/files/trace_file.h"
+#include "rendering/words.h"
 #include "text/lines.h"
 #include "text/readable.h"
 
@@ -18,10 +19,33 @@ namespace {
 // Lines of prose longer than this are tiring to read.
 constexpr unsigned widest_prose = 78;
 
+constexpr std::string_view legend_title = "Legend: ";
+constexpr std::string_view legend_gap = "   ";
+
+// The items of the legend that ends the trace's table.
+std::vector<std::string> legend_items(const Trace& trace, unsigned width, Detail detail) {
+  const std::string table = run_table(trace, Screen{.width = width}, detail);
+  const std::size_t start = table.rfind("\n" + std::string(legend_title));
+  std::vector<std::string> items;
+  if (start == std::string::npos) return items;
+  for (std::string_view line : lines_of(std::string_view(table).substr(start + 1))) {
+    for (std::size_t at = legend_title.size(); at < line.size();) {
+      const std::size_t end = std::min(line.find(legend_gap, at), line.size());
+      items.emplace_back(line.substr(at, end - at));
+      at = end + legend_gap.size();
+    }
+  }
+  return items;
+}
+
 }  // namespace
 
+std::string role_or_crashed(const Stage& stage, ServerId server) {
+  return stage.running(server) ? std::string(role_text(stage.view(server).role)) : "crashed";
+}
+
 void Telling::begin(Block block) {
-  const bool together = block == Block::claims && last_ == Block::claims;
+  const bool together = block == last_ && (block == Block::claims || block == Block::events);
   if (last_ != Block::none && !together) fmt::print("\n");
   if (block == Block::heading && last_ != Block::none) fmt::print("\n");
   last_ = block;
@@ -49,12 +73,37 @@ void Telling::picture(std::string_view lines) {
   }
 }
 
+void Telling::table(const std::vector<std::vector<std::string>>& rows) {
+  std::vector<std::size_t> widths;
+  for (const auto& row : rows) {
+    widths.resize(std::max(widths.size(), row.size()));
+    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], length_of(row[i]));
+  }
+  begin(Block::table);
+  for (const auto& row : rows) {
+    std::string line;
+    for (std::size_t i = 0; i < row.size(); ++i) {
+      line += "  " + row[i] + std::string(widths[i] - length_of(row[i]), ' ');
+    }
+    line.erase(line.find_last_not_of(' ') + 1);
+    fmt::print("{}\n", &row == &rows.front() ? dim(screen(), line) : line);
+  }
+}
+
+void Telling::event(VirtualTime at, std::string_view text) {
+  begin(Block::events);
+  caption(std::string(text), false);
+  const std::string time = fmt::format("{:>6} ms  ", at / std::chrono::milliseconds(1));
+  fmt::print("{}", hanging(dim(screen(), time), time.size(), text, screen().width));
+}
+
 void Telling::show(const Stage& stage, Detail detail) {
   const std::size_t events = stage.trace().events.size();
   if (events < seen_) seen_ = 0;
   begin(Block::table);
   fmt::print("{}", new_lines(stage.trace(), seen_, screen(), detail));
   seen_ = events;
+  show_legend(stage.trace(), detail);
 }
 
 void Telling::show(const Trace& run, Detail detail) {
@@ -65,6 +114,50 @@ void Telling::show(const Trace& run, Detail detail) {
 void Telling::show_servers(const Stage& stage) {
   begin(Block::table);
   fmt::print("{}", server_table(stage, screen()));
+}
+
+void Telling::show_logs(const Stage& stage) {
+  std::vector<std::vector<std::string>> rows = {{"", "role", "term", "commit"}};
+  for (const ServerId server : stage.servers()) {
+    const View view = stage.view(server);
+    std::vector<std::string> row = {to_string(server), role_or_crashed(stage, server),
+                                    to_string(view.term_and_vote.current_term),
+                                    to_string(view.commit_index)};
+    for (LogIndex index{1}; index <= view.log->last_index(); index = index.next()) {
+      row.push_back(view.log->contains(index) ? entry_text((*view.log)[index]) : "compacted");
+      if (row.size() > rows.front().size()) rows.front().push_back("index " + to_string(index));
+    }
+    rows.push_back(std::move(row));
+  }
+  table(rows);
+}
+
+void Telling::show_votes(const Stage& stage) {
+  std::vector<std::vector<std::string>> rows = {{"", "role", "term", "voted for"}};
+  for (const ServerId server : stage.servers()) {
+    const auto [term, vote] = stage.view(server).term_and_vote;
+    rows.push_back({to_string(server), role_or_crashed(stage, server), to_string(term),
+                    vote ? to_string(*vote) : "none"});
+  }
+  table(rows);
+}
+
+void Telling::show_legend(const Trace& trace, Detail detail) {
+  std::vector<std::string> rows;
+  for (const std::string& item : legend_items(trace, screen().width, detail)) {
+    // Brackets occur only in the final logs, which show() leaves out.
+    if (item.starts_with("[ ]") || item.starts_with("( )")) continue;
+    if (!explained_.insert(item).second) continue;
+    if (rows.empty()) {
+      rows.push_back(std::string(legend_title) + item);
+    } else if (length_of(rows.back()) + legend_gap.size() + length_of(item) <= screen().width) {
+      rows.back() += std::string(legend_gap) + item;
+    } else {
+      rows.push_back(std::string(legend_title.size(), ' ') + item);
+    }
+  }
+  if (!rows.empty()) begin(Block::table);
+  for (const std::string& row : rows) fmt::print("{}\n", dim(screen(), row));
 }
 
 void Telling::claim(bool holds, std::string_view text) {
@@ -119,7 +212,7 @@ Trace Telling::with_captions(const Trace& trace) const {
 int Telling::end(const Stage& stage, std::string_view expected_violation) {
   const std::string broken = stage.violation() ? stage.violation()->invariant : "";
   if (broken != expected_violation) {
-    claim(false, broken.empty() ? fmt::format("{} is broken", expected_violation)
+    claim(false, broken.empty() ? fmt::format("{} is violated", expected_violation)
                                 : fmt::format("{} holds", broken));
     for (const std::string& fact : stage.violation().value_or(Violation{}).facts) {
       fmt::print("         {}\n", fact);

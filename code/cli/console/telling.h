@@ -1,14 +1,14 @@
 #pragma once
 /// @file
-/// A demo is a chapter told by a program: chapters/NN-slug/demo.cpp. It puts a cluster on the
-/// stage, lets something happen, says what, and shows it. This file is what a demo speaks through.
+/// The output of a chapter's demo, chapters/NN-slug/demo.cpp. A demo runs a cluster in the
+/// simulator, describes what happens, shows the run, and checks its own claims.
 ///
 ///     int demo_election(Telling& tell) {
-///       Stage stage({.node = *find_node_type("election"), .title = "Chapter 2",
-///                    .servers = 5, .seed = tell.seed(7)});
+///       Stage stage({.node = *find_node_type("plain-election"), .title = "Chapter 2",
+///                    .servers = 3, .seed = tell.seed(7)});
 ///       tell.about(stage);
-///       tell.heading("Nobody leads");
-///       tell.say("Five servers have just started. ...");
+///       tell.heading("The first election");
+///       tell.say("Three servers have just started. ...");
 ///       stage.run_until([](const Stage& s) { return s.leader().has_value(); }, 2s);
 ///       tell.show(stage);
 ///       tell.claim(stage.leader().has_value(), "the cluster has a leader");
@@ -17,6 +17,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -51,13 +52,18 @@ class Telling {
   void say(std::string_view text);
   /// Lines that stay as they are, indented: a table, a drawing.
   void picture(std::string_view lines);
+  /// Cells in aligned columns. The first row is the header.
+  void table(const std::vector<std::vector<std::string>>& rows);
+  /// One line of a timeline: the simulated time, and what happened then.
+  void event(VirtualTime at, std::string_view text);
 
   /// What is said and claimed from here on is also a caption in the trace of this stage, until
   /// new_stage(); so the trace tells the story by itself. The stage must outlive the telling.
   void about(const Stage& stage) { stage_ = &stage; }
 
   /// What happened on the stage since the last show() or skip(), as a table with a column for each
-  /// server. A run with fewer events than were seen before is taken for a new one.
+  /// server. A run with fewer events than were seen before is taken for a new one. A legend
+  /// follows, with the notation that no earlier legend has explained.
   void show(const Stage& stage, Detail detail = Detail::everything);
   /// The same of a run that was no stage's, from its beginning.
   void show(const Trace& run, Detail detail);
@@ -70,6 +76,10 @@ class Telling {
   }
   /// Each server's role, term, vote, log and commit index now, as a table.
   void show_servers(const Stage& stage);
+  /// Each server's role, term, commit index and whole log, with one column per log index.
+  void show_logs(const Stage& stage);
+  /// Each server's role, term and vote.
+  void show_votes(const Stage& stage);
 
   /// Something that the demo promises, with a mark that says whether it is so. If it is not, the
   /// demo fails.
@@ -86,8 +96,9 @@ class Telling {
 
  private:
   // Puts a line between things of different kinds, and between paragraphs.
-  enum class Block : std::uint8_t { none, heading, prose, table, claims };
+  enum class Block : std::uint8_t { none, heading, prose, table, claims, events };
   void begin(Block block);
+  void show_legend(const Trace& trace, Detail detail);
 
   // Words that stand in the trace after so many of its events.
   struct Caption {
@@ -104,7 +115,11 @@ class Telling {
   const Stage* stage_ = nullptr;
   std::string title_ = {};  // the heading that no caption has yet
   std::vector<Caption> captions_ = {};
+  std::set<std::string> explained_ = {};  // the legend items that have been printed
   bool failed_ = false;
 };
+
+/// The server's role, or "crashed".
+std::string role_or_crashed(const Stage& stage, ServerId server);
 
 }  // namespace raft
