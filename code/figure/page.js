@@ -113,7 +113,7 @@ async function openAddress() {
   const [, id, moment] = /^#([^@]+)@(.*)$/.exec(location.hash) ?? [];
   if (!id) return;
   const box = boxIn(id);
-  if (!box) return warn('This address points to a figure that is not on this page.');
+  if (!box) return warn('This link points to a figure that is not on this page.');
   box.scrollIntoView({ block: 'center', behavior: 'instant' });
   if (!(await (await figureOf(box)).openShared(moment))) warn(noSuchMoment);
   const isAsked = box.parentElement.querySelector('.asked');

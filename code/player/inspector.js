@@ -57,7 +57,8 @@ export class Inspector {
         event.clock && ['vector clock', event.clock.join(' ')],
       ]),
     ];
-    if (event.msg) what.push(this.#button('Inspect the message', { kind: 'message', id: event.msg }));
+    if (event.msg)
+      what.push(this.#button('Show the message', { kind: 'message', id: event.msg }));
     if (event.server && state)
       what.push(this.#button(event.server, { kind: 'server', name: event.server }));
     return [...what, ...this.#because(n)];

@@ -67,7 +67,7 @@ export function serverActions(server, state, stage) {
           'Crash',
           `crash ${name}`,
           'c',
-          'Crash this server; it 100% loss that is not on disk',
+          'Crash this server; it loses any state that is not on disk',
           true,
         )
       : action('Restart', `restart ${name}`, 'c', 'Restart this server from its disk', true),

@@ -28,7 +28,7 @@ export class Lamps {
     this.rest = h(
       'details',
       {},
-      h('summary', {}, 'What the paper says, and what to look for'),
+      h('summary', {}, 'The property and the likely cause'),
       h('pre', {}),
     );
     this.report = h(

@@ -62,7 +62,7 @@ export class Playground {
     this.bugs = this.stage.bugs().map((bug) => ({ ...bug, text: this.props.bugs[bug.name] }));
     this.settings = new Settings({
       catalogue,
-      presets: this.props.presets,
+      presets: this.props.presets.filter(({ name }) => name), // the rest are for data-preset only
       bugs: this.bugs,
       act,
       choose: (line) => this.#begin(line),

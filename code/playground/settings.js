@@ -62,7 +62,7 @@ export class Settings {
       {
         class: 'dice',
         title: 'Run again with another random seed',
-        'aria-label': 'Another seed',
+        'aria-label': 'New random seed',
         click: () => choose(`seed ${(Number(this.seed.value) * 7 + 5) % 1000}`),
       },
       '⚄',

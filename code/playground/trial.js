@@ -7,8 +7,8 @@
  * `root` is an element of the book (docs/_ext/trial.py) in which everything stands in its place, in
  * words, before this comes. `data-scenario`, `data-node` and `data-rule` say what is run,
  * `data-speed` how many seconds of its story pass in one, and `data-words` what is meant by
- * "book 7A Ada" and "ok". `stage` is an open module (module.js). `yours` hears the scenario that the
- * reader wants to lead himself, and its node.
+ * "book 7A Ada" and "ok". `stage` is an open module (module.js). `yours` hears the scenario that
+ * the reader wants to lead himself, and its node.
  */
 
 import { h } from '../drawing/html.js';

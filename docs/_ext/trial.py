@@ -123,7 +123,8 @@ def told(words, lost):
     items = "".join(f"<li>{escape(one)}</li>"
                     for one in (*captions, words["without"], words["with"]))
     return ('<div class="trial-told"><p>This is a recording of the run without the rule. The last '
-            f"item says how it ends with the rule.</p><ol>{items}</ol>{ring.drawn(at_end(lost))}</div>")
+            "item says how it ends with the rule.</p>"
+            f"<ol>{items}</ol>{ring.drawn(at_end(lost))}</div>")
 
 
 def events(trace):

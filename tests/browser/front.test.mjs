@@ -14,10 +14,11 @@ const skip = missing || (runs ? false : 'no book with a playground: ./learn book
 
 const [withoutScripts, withoutModules] = [{ javaScriptEnabled: false }, { without: 'WebAssembly' }];
 const cannotRun = [withoutScripts, withoutModules];
+const hasClock = (options) => !cannotRun.includes(options);
 const ready = '.raft-trial[data-state=ready]';
 const scene = (name, options, visitor) =>
   test(name, { skip }, () =>
-    visit(options.file ?? file, { under, clock: !cannotRun.includes(options), ...options }, async (page) => {
+    visit(options.file ?? file, { under, clock: hasClock(options), ...options }, async (page) => {
       if (!cannotRun.includes(options)) await page.waitForSelector(ready);
       await visitor(page);
     }),

@@ -321,7 +321,7 @@ scene(
     await page.waitForSelector('.mistakes li');
     assert.match(
       await page.innerText('.mistakes'),
-      /line 6 'delivr' is no verb of a scenario[^]*did you mean 'deliver'/,
+      /line 6 'delivr' is not a scenario statement[^]*did you mean 'deliver'/,
     );
     assert.equal(await page.getAttribute('.number.wrong', 'data-line'), '6');
     await page.fill('.editor textarea', `${elected}expect leader S2\n`);
@@ -422,12 +422,12 @@ scene('an address that is damaged is not taken for none', { scenario: null }, as
   const damaged = '#z=q1YqSy0q';
   await page.evaluate((hash) => location.replace(hash), damaged);
   await page.waitForSelector('.warning');
-  assert.match(await page.innerText('.warning'), /cannot be read[^]*The current scenario stays open/);
+  assert.match(await page.innerText('.warning'), /cannot be read[^]*current scenario stays open/);
   await page.selectOption('.setting-begin select', { label: 'Partition' });
   assert.ok(!(await page.isVisible('.warning')), 'the reader goes on');
   await visit(playground, { hash: damaged }, async (other) => {
     await other.waitForSelector('.raft-playground[data-state=ready]');
-    assert.match(await other.innerText('.warning'), /cannot be read[^]*The default scenario is shown/);
+    assert.match(await other.innerText('.warning'), /cannot be read[^]*The default scenario/);
     assert.match(await text(other), /title "A booking survives a crash"/);
   });
 });

@@ -45,7 +45,7 @@ inPlayground('a moment of the playground', { text: elected, ...still }, async (p
   await restIsBehindMore(page);
 });
 
-const first = '#scenario-02-election-first-leader';
+const first = '#scenario-02-election-basic-election';
 inBook('a moment of a figure, and what the reader has made of it',
   'chapters/02-election/chapter.html', { hash: `${first}@11ms&on=S2`, ...still }, async (page) => {
     const figure = page.locator(first);
@@ -62,7 +62,7 @@ inBook('a moment of a figure, and what the reader has made of it',
     assert.match(await figure.locator('textarea').inputValue(), /crash S3\n$/);
   });
 
-const saysSo = (page) => page.getByRole('alert').filter({ hasText: 'link is invalid' }).waitFor();
+const saysSo = (page) => page.getByRole('alert').filter({ hasText: 'no such moment' }).waitFor();
 for (const hash of ['#%E0%A4%A', '#12&on=m9999'])
   inPlayer(`the player says that ${hash} is damaged`, { scenario, hash }, saysSo);
 inPlayground('so does the playground', { hash: `${hashOf(elected)}&at=9999` }, saysSo);
