@@ -1,26 +1,59 @@
 #!/usr/bin/python3
-"""No line hidden: every line of the chapters' modules is shown in the book exactly once.
+"""Checks that the book shows all of the code that it teaches.
 
-    /usr/bin/python3 tests/house/book_coverage.py .          the lines shown never or twice
-    /usr/bin/python3 tests/house/book_coverage.py . --files  how much of each file is shown
+    /usr/bin/python3 tests/house/book_coverage.py .          lists what is missing or shown twice
+    /usr/bin/python3 tests/house/book_coverage.py . --files  reports the coverage of each file
 
-What counts is every line that says something: not blank lines, includes, the opening comment, the
-braces of the namespace, nor the marks of regions.
+Part I: each version of the plain Raft belongs to one chapter. Its chapter.md must show every
+declaration that is new or changed in that version, and its program.md must show both files whole.
+The first version's driver need only appear in program.md.
+
+Part II: every line of MODULES must be shown exactly once, except for blank lines, includes, the
+opening comment, the braces of the namespace and region markers.
 """
 
 import argparse
 import re
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 
 from include_graph import is_forwarding
 
-MODULES = ["core", "background", "node", "election", "replication", "safety", "membership",
-           "compaction", "storage", "wire", "server", "clients", "availability", "store",
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "docs/_ext"))
+
+import plain_source  # noqa: E402
+
+MODULES = ["compaction", "storage", "wire", "server", "clients", "availability", "store",
            "security"]
+PLAIN = re.compile(r"^```\{plain\} (\S+)(.*)$", re.MULTILINE)
 LISTING = re.compile(r"^`{3,}\{listing\} /(\S+) (\S.*)$", re.MULTILINE)
 FRAME = re.compile(r"// ---- .*|#pragma once|#include .*|#.*RAFT_MINIMAL_INCLUDES.*|"
                    r"namespace( [\w:]+)? \{|\}  // namespace.*")
+
+
+def plain_listings(page: Path) -> list[tuple[str, list[str]]]:
+    """The source and the names of each `plain` directive on a page."""
+    text = page.read_text(encoding="utf-8") if page.is_file() else ""
+    return [(source, names.split()) for source, names in PLAIN.findall(text)]
+
+
+def missing_from_part_one(root: Path) -> Iterator[str]:
+    """A message for each file and declaration of the plain Raft that its chapter does not show."""
+    for version in plain_source.VERSIONS:
+        chapter = next(root.glob(f"chapters/[0-9][0-9]-{version}"))
+        text, program = chapter / "chapter.md", chapter / "program.md"
+        for source in (version, f"{version}/main"):
+            if (source, []) not in plain_listings(program):
+                yield (f"{program.relative_to(root)} does not show the whole file; "
+                       f"add ```{{plain}} {source}")
+            if source == f"{plain_source.VERSIONS[0]}/main":
+                continue
+            shown = {name for of, names in plain_listings(text) if of == source for name in names}
+            for name in plain_source.changed(source):
+                if name not in shown:
+                    yield (f"{text.relative_to(root)} does not show '{name}', which is new or "
+                           f"changed; add ```{{plain}} {source} {name}")
 
 
 def counting(text, mark):
@@ -70,7 +103,6 @@ def main():
     parser.add_argument("--files", action="store_true", help="how much of each file is shown")
     parser.add_argument("--module", action="append", help="only this module; may be repeated")
     asked = parser.parse_args()
-    sys.path.insert(0, str(asked.root / "docs/_ext"))
     from regions import MARKER
     pages = [page for folder in ("chapters", "docs")
              for page in sorted((asked.root / folder).rglob("*.md"))
@@ -94,8 +126,10 @@ def main():
             elif never or twice:
                 print(path + (f"\n  never: {runs(never)}" if never else "")
                       + (f"\n  twice: {runs(twice)}" if twice else ""))
-    print(f"{once} of {all_lines} lines are shown exactly once.")
-    return 1 if bad else 0
+    print(f"{once} of {all_lines} library lines are shown exactly once.")
+    missing = list(missing_from_part_one(asked.root))
+    print("\n".join(missing) or "Every declaration of the plain Raft is shown.")
+    return 1 if bad or missing else 0
 
 
 if __name__ == "__main__":

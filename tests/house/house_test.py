@@ -5,6 +5,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import book_coverage
 import chapters
 import include_graph
 import named_encodings
@@ -190,6 +191,36 @@ class Chapters(SmallHouse):
         self.write("diagrams/09-clients/x.raft")
         self.assertEqual(chapters.complaints(self.root),
                          ["diagrams/09-clients belongs to no chapter"])
+
+    def test_a_program_page_that_is_not_in_the_book_is_noticed(self):
+        self.build()
+        self.write("chapters/01-background/program.md")
+        self.assertEqual(chapters.complaints(self.root), [
+            "chapters/01-background/program.md is not in the contents of docs/index.md"])
+
+
+class PlainRaftCoverage(SmallHouse):
+    def missing_after(self, page, old, new):
+        """The complaints about a copy of the real chapters with one replacement in `page`."""
+        source = Path(__file__).resolve().parents[2]
+        for file in source.glob("chapters/*/*.md"):
+            self.write(file.relative_to(source), file.read_text(encoding="utf-8"))
+        self.write(page, (source / page).read_text(encoding="utf-8").replace(old, new))
+        return list(book_coverage.missing_from_part_one(self.root))
+
+    def test_a_new_or_changed_declaration_must_be_in_its_chapter(self):
+        for page, old, new, name in [
+                ("02-election", "election Server peers", "election Server", "peers"),
+                ("04-safety", "is_up_to_date handle_request_vote", "is_up_to_date",
+                 "handle_request_vote"),
+                ("04-safety", "{plain} safety/main step", "{plain} replication/main step", "step")]:
+            [complaint] = self.missing_after(f"chapters/{page}/chapter.md", old, new)
+            self.assertIn(f"{page}/chapter.md does not show '{name}'", complaint)
+
+    def test_the_program_page_must_show_the_whole_driver(self):
+        [complaint] = self.missing_after("chapters/02-election/program.md",
+                                         "{plain} election/main", "{plain} election/main run")
+        self.assertIn("does not show the whole file", complaint)
 
 
 if __name__ == "__main__":
