@@ -10,13 +10,12 @@ from docutils import nodes
 
 PAGES = ("chapters/", "exercises/")
 # These mean more often what they mean everywhere, so only their introduction counts.
-EVERYDAY = {"agreement", "alarm", "apply", "batch", "bug", "campaign", "client", "concurrent",
-            "configuration", "crash", "driver", "effects", "entry", "history", "index", "joint",
-            "judge", "leader", "log", "omission", "part", "partition", "primary", "property",
-            "record", "revision", "role", "round", "safety", "scenario", "sector", "segment",
-            "session", "stage", "sync", "term", "tick", "torn", "trace", "transaction", "validity",
-            "watch", "window", "witness", "committed", "election", "probing", "streaming", "voter",
-            "replica"}
+EVERYDAY = {"agreement", "alarm", "apply", "batch", "bug", "client", "committed", "concurrent",
+            "configuration", "crash", "driver", "effects", "election", "entry", "history", "index",
+            "leader", "log", "omission", "part", "partition", "primary", "probing", "property",
+            "record", "replica", "revision", "role", "round", "safety", "scenario", "sector",
+            "segment", "session", "simulator", "streaming", "sync", "term", "tick", "torn", "trace",
+            "transaction", "truncate", "validity", "voter", "watch", "window"}
 
 
 def entry(text, terms):
