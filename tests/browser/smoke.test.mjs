@@ -17,7 +17,7 @@ test('the front page loads its cluster', { skip: noBook || noPlayground }, () =>
   }));
 
 inBook('a chapter draws its figure', 'chapters/02-election/chapter.html', still, async (page) => {
-  const figure = page.locator('#scenario-02-election-first-leader .figure');
+  const figure = page.locator('#scenario-02-election-basic-election .figure');
   await figure.scrollIntoViewIfNeeded();
   await figure.locator('.figure-controls').waitFor();
   await settled(page);
