@@ -1,6 +1,6 @@
 """Sphinx's search fetches pages to quote them, which a page from a file may not do. So the book's
-paragraphs are written into a script that only the search loads (_static/excerpts.js), with the
-words that each introduces in bold."""
+paragraphs are written into a script that only the search loads (_static/excerpts.js), each with
+the anchor of its section or glossary entry, and the words that it introduces in bold."""
 
 import json
 from pathlib import Path
@@ -8,8 +8,19 @@ from pathlib import Path
 from docutils import nodes
 
 
+def anchors(node: nodes.Element) -> list[str]:
+    """The IDs of the glossary entry or section that contains `node`."""
+    while node.parent is not None:
+        node = node.parent
+        ids = ([name for term in node.findall(nodes.term) for name in term["ids"]]
+               if isinstance(node, nodes.definition_list_item) else [])
+        if ids or isinstance(node, nodes.section):
+            return ids or node["ids"][:1]
+    return []
+
+
 def paragraphs(doctree):
-    return [[" ".join(paragraph.astext().split()),
+    return [[" ".join(paragraph.astext().split()), anchors(paragraph),
              *(bold.astext().lower() for bold in paragraph.findall(nodes.strong))]
             for paragraph in doctree.findall(nodes.paragraph) if not paragraph["classes"]]
 

@@ -11,7 +11,7 @@ entry in the reference, the line that stands for a region to its listing, and an
 reference back to the listing that shows it.
 
 Of a long piece the author says what matters, and the rest is folded in a page (folds.py). A note is
-a line's text with what there is to say about it; it stands beside that line where there is room:
+a line's text with what there is to say about it; the line is marked, and the note appears below:
 
     ```{listing} /code/election/election_timer.h ElectionTimer
     :shown: bool tick() / void restart()
@@ -196,8 +196,8 @@ def in_parts(code, node, folded):
     folded."""
     before, lines, after = HIGHLIGHTED.fullmatch(code).groups()
     lines = lines.removesuffix("\n").split("\n")
-    for number, line in enumerate(node["noted"]):
-        lines[line] = f'<span class="noted" data-note="{number}">{lines[line]}</span>'
+    for line in node["noted"]:
+        lines[line] = f'<span class="noted">{lines[line]}</span>'
     for line in node.get("added", []):
         lines[line] = f'<ins class="added">{lines[line]}</ins>'
     acts = acting.names_of_lines(node["path"].lstrip("/"), node.rawsource)

@@ -1,33 +1,49 @@
-// The search quotes each page that it finds, and the chapter that introduces a word comes first.
+// Ranks the search results and quotes each of them. The chapter that introduces a term comes first,
+// then its glossary entry, then other prose, and last the C++ reference.
 // PARAGRAPHS is written by docs/_ext/excerpts.py; Scorer and Stemmer are Sphinx's.
 
-const wanted = (new URLSearchParams(location.search).get("q") ?? "").trim().toLowerCase();
-const stems = wanted.split(/\s+/).map((word) => new Stemmer().stemWord(word));
+const typed = (new URLSearchParams(location.search).get("q") ?? "").trim();
+const wanted = typed.toLowerCase().replace(/\s+/g, " ");
+const stems = wanted.split(" ").map((word) => new Stemmer().stemWord(word));
+const isIdentifier = /_|::|[a-z][A-Z]/.test(typed);
 
-const introduction = (page) =>
-  PARAGRAPHS[page]?.find(([, ...bold]) => bold.includes(wanted) || bold.includes(`${wanted}s`));
+const introduces = ([, , ...bold]) => bold.includes(wanted) || bold.includes(`${wanted}s`);
+const hasPhrase = ([text]) => text.toLowerCase().includes(wanted);
+const hasStems = ([text]) => stems.every((stem) => text.toLowerCase().includes(stem));
 
-Scorer.score = ([page, , , , score]) =>
-  score + (!page.startsWith("chapters/") ? 0 : introduction(page) ? 100 : 10);
+Scorer.score = ([page, , anchor, , score]) => {
+  if (page.startsWith("docs/reference/")) return isIdentifier ? score : score - 200;
+  if (anchor.toLowerCase() === `#term-${wanted.replaceAll(" ", "-")}`) return 500;
+  const paragraphs = PARAGRAPHS[page] ?? [];
+  const isChapter = page.startsWith("chapters/");
+  if (isChapter && !anchor && paragraphs.some(introduces)) return 1000 + score;
+  return score + (isChapter ? 10 : 0) + Math.min(paragraphs.filter(hasPhrase).length, 20);
+};
 
-function excerpt(page) {
-  const texts = [introduction(page) ?? [""], ...(PARAGRAPHS[page] ?? [])].map(([text]) => text);
-  for (const words of [wanted, ...stems]) {
-    const text = texts.find((one) => one.toLowerCase().includes(words));
-    if (!text) continue;
-    const at = text.toLowerCase().indexOf(words);
-    const from = text.lastIndexOf(" ", at - 80) + 1;
-    const to = text.indexOf(" ", at + 140);
-    return (from ? "\u2026 " : "") + (to < 0 ? text.slice(from) : `${text.slice(from, to)} \u2026`);
-  }
-  return "";
+/** The paragraph to quote from a page, or from its section or glossary entry `anchor`. */
+function bestParagraph(page, anchor) {
+  const paragraphs = (PARAGRAPHS[page] ?? []).filter(([, ids]) => !anchor || ids.includes(anchor));
+  const best = [introduces, hasPhrase, hasStems].map((test) => paragraphs.find(test)).find(Boolean);
+  return best ?? (anchor ? paragraphs[0] : undefined);
+}
+
+function excerpt(text) {
+  const places = [wanted, ...stems].map((words) => text.toLowerCase().indexOf(words));
+  const at = places.find((place) => place >= 0) ?? 0;
+  const from = text.lastIndexOf(" ", at - 80) + 1;
+  const to = text.indexOf(" ", at + 140);
+  return (from ? "\u2026 " : "") + (to < 0 ? text.slice(from) : `${text.slice(from, to)} \u2026`);
 }
 
 new MutationObserver((changes) => {
   for (const item of changes.flatMap(({ addedNodes }) => [...addedNodes])) {
     if (item.tagName !== "LI") continue;
-    const textContent = excerpt(item.querySelector("a").getAttribute("href").split(".html")[0]);
-    const quote = Object.assign(document.createElement("p"), { className: "excerpt", textContent });
-    if (textContent) item.append(quote);
+    const link = item.querySelector("a");
+    const [file, anchor] = link.getAttribute("href").split("#");
+    const [text, [section] = []] = bestParagraph(file.split(".html")[0], anchor) ?? [];
+    if (!text) continue;
+    if (!anchor && section) link.setAttribute("href", `${file}#${section}`);
+    const textContent = excerpt(text);
+    item.append(Object.assign(document.createElement("p"), { className: "excerpt", textContent }));
   }
 }).observe(document.getElementById("search-results"), { childList: true, subtree: true });

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 
@@ -15,6 +15,37 @@ inBook('a word is found without a server', 'search.html', { hash: '?q=majority' 
   assert.match(await found.first().innerText(), /Consensus/, 'where the word is introduced');
   assert.match(await page.locator('.excerpt').first().innerText(), /majority/);
 });
+
+/** The address and the excerpt of each result, once the search has finished. */
+async function results(page) {
+  await page.waitForSelector('.search-summary:has-text("finished")');
+  return page.locator('#search-results li').evaluateAll((items) =>
+    items.map((item) => ({
+      href: item.querySelector('a').getAttribute('href'),
+      excerpt: item.querySelector('.excerpt')?.textContent,
+    })));
+}
+
+for (const [term, section, definition] of [
+  ['read index', '09-clients/chapter.html#a-place-in-the-log', /^The index up to which a server/],
+  ['quorum', '01-background/chapter.html#majority-voting', /^A set of servers that is large/],
+]) {
+  inBook(`"${term}" finds its introduction, then its definition, and C++ names last`,
+    'search.html', { hash: `?q=${encodeURIComponent(term)}` }, async (page) => {
+      const found = await results(page);
+      assert.equal(found[0].href, `chapters/${section}`);
+      assert.ok(found[0].excerpt.includes(term), found[0].excerpt);
+      assert.equal(found[1].href, `docs/glossary.html#term-${term.replace(' ', '-')}`);
+      assert.match(found[1].excerpt, definition);
+      const inReference = found.map(({ href }) => href.startsWith('docs/reference/'));
+      assert.equal(inReference.indexOf(true), inReference.lastIndexOf(false) + 1);
+    });
+}
+
+inBook('a C++ name finds the reference first', 'search.html', { hash: '?q=ElectionTimer' },
+  async (page) => {
+    assert.match((await results(page))[0].href, /^docs\/reference\/election\.html#/);
+  });
 
 for (const file of ['index.html', 'docs/index.html']) {
   test(`a link to ${file} has a title, a description, a picture and an icon`, { skip }, () => {
@@ -29,9 +60,9 @@ for (const file of ['index.html', 'docs/index.html']) {
 }
 
 inBook('a scenario named in the text leads to its figure', 'docs/claims.html', {}, async (page) => {
-  await page.locator('td a', { hasText: '01-background/diverge.raft' }).click();
-  await page.waitForURL(/01-background\/chapter\.html#scenario-01-background-diverge$/);
-  await page.locator('#scenario-01-background-diverge .figure-strip').waitFor();
+  await page.locator('td a', { hasText: '01-background/seat-sold-twice.raft' }).click();
+  await page.waitForURL(/01-background\/chapter\.html#scenario-01-background-seat-sold-twice$/);
+  await page.locator('#scenario-01-background-seat-sold-twice .figure-strip').waitFor();
 });
 
 test('an exercise has its number, and a bug leads to its report', { skip }, () => {
@@ -43,13 +74,14 @@ test('an exercise has its number, and a bug leads to its report', { skip }, () =
 // ---- listings, words and numbers
 
 const election = 'chapters/02-election/chapter.html';
-const timer = '#listing-election-election-timer-h-type-electiontimer';
+const clients = 'chapters/09-clients/chapter.html';
+const annotated = '#listing-clients-verify-before-read-h-type-verifybeforeread';
 const laptop = { viewport: { width: 1366, height: 768 } };
 const tall = (locator) => locator.evaluate((e) => e.getBoundingClientRect().height);
 
-inBook('of a long listing the rest is folded, and all of it is printed', election, laptop,
+inBook('of a long listing the rest is folded, and all of it is printed', clients, laptop,
   async (page) => {
-    const fold = page.locator(`${timer} details`).first();
+    const fold = page.locator(`${annotated} details`).first();
     const code = fold.locator('pre');
     assert.equal(await code.isVisible(), false);
     await fold.locator('summary').focus();
@@ -60,28 +92,65 @@ inBook('of a long listing the rest is folded, and all of it is printed', electio
     assert.ok((await tall(code)) > 50);
   });
 
-inBook('a listing links a name once, and none that is not the book\'s', election, {},
+inBook('a listing links a name once, and none that is not the book\'s', clients, {},
   async (page) => {
-    const names = await page.locator(`${timer} .code-link`).allTextContents();
+    const names = await page.locator(`${annotated} .code-link`).allTextContents();
     assert.ok(names.length > 0);
     assert.deepEqual(names, [...new Set(names)]);
-    assert.equal(await page.locator('.listing[id*=one-page] [href*="reference/"]').count(), 0);
+    await page.goto(pathToFileURL(join(book, election)).href);
+    assert.ok((await page.locator('.listing').count()) > 0);
+    assert.equal(await page.locator('.listing [href*="reference/"]').count(), 0);
   });
 
-inBook('a note stands beside its line, and on a narrow page below the code', election, laptop,
+inBook('the plain Raft highlights the lines that a chapter adds', 'chapters/04-safety/chapter.html',
+  {}, async (page) => {
+    const listing = page.locator('.listing', { hasText: 'void advance_commit_index' });
+    const added = await listing.locator('.added').allTextContents();
+    assert.equal(added.length, 1);
+    assert.match(added[0], /rule: commit-current-term/);
+  });
+
+inBook('a note quotes its line, and is below the code', clients, laptop, async (page) => {
+  const quoted = await page.locator(`${annotated} dt`).first().textContent();
+  assert.equal(await page.locator(`${annotated} .noted`, { hasText: quoted }).count(), 1);
+  const code = await page.locator(`${annotated} .highlight`).boundingBox();
+  const note = await page.locator(`${annotated} dd`).first().boundingBox();
+  assert.ok(note.y >= code.y + code.height);
+});
+
+/** The HTML files in a folder of the book and below it. */
+const pagesIn = (folder) =>
+  readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    return entry.isDirectory() ? pagesIn(path) : path.endsWith('.html') ? [path] : [];
+  });
+
+/** Whether a page has a listing, or any code with a line too long for the narrowest box. */
+function mayClip(file) {
+  const html = readFileSync(file, 'utf8');
+  const blocks = (html.match(/<pre.*?<\/pre>/gs) ?? []).join('\n');
+  const text = blocks.replace(/<[^>]*>/g, '').replace(/&[#\w]+;/g, '&');
+  return html.includes('class="listing ') || /.{80}/.test(text);
+}
+
+inBook('no code is clipped on a laptop, even when it is unfolded', 'docs/preface.html', laptop,
   async (page) => {
-    const line = page.locator(`${timer} .noted`).first();
-    const note = page.locator(`${timer} dd`).first();
-    await note.scrollIntoViewIfNeeded();
-    await settled(page);
-    const away = (await note.boundingBox()).y - (await line.boundingBox()).y;
-    assert.ok(Math.abs(away) < 8, `${away} pixels`);
-    await page.setViewportSize({ width: 390, height: 800 });
-    await page.locator(`${timer}:not(.has-margin)`).waitFor();
-    await settled(page);
-    const [code, below] = [page.locator(`${timer} .highlight`), await note.boundingBox()];
-    const { y, height } = await code.boundingBox();
-    assert.ok(below.y >= y + height);
+    const clipped = [];
+    let listings = 0;
+    for (const file of pagesIn(book).filter(mayClip)) {
+      await page.goto(pathToFileURL(file).href);
+      listings += await page.locator('.listing').count();
+      const firstLines = await page.evaluate(async () => {
+        for (const fold of document.querySelectorAll('article details')) fold.open = true;
+        await document.fonts.ready;
+        return [...document.querySelectorAll('article :is(.highlight, .highlight pre)')]
+          .filter((code) => code.scrollWidth > code.clientWidth + 1)
+          .map((code) => code.textContent.trim().split('\n')[0]);
+      });
+      clipped.push(...firstLines.map((line) => `${relative(book, file)}: ${line}`));
+    }
+    assert.ok(listings > 100, `only ${listings} listings were checked`);
+    assert.deepEqual(clipped, []);
   });
 
 for (const [device, options] of Object.entries({ 'a mouse': laptop,
@@ -105,7 +174,8 @@ for (const [device, options] of Object.entries({ 'a mouse': laptop,
     });
 }
 
-inBook('a figure is cited by its number', 'chapters/06-cluster/chapter.html', {}, async (page) => {
+const membership = 'chapters/05-membership/chapter.html';
+inBook('a figure is cited by its number', membership, {}, async (page) => {
   const cited = page.locator('a.cited').first();
   const place = (await cited.getAttribute('href')).split('#')[1];
   const number = page.locator(`[id="${place}"] .item-number`);
@@ -114,7 +184,7 @@ inBook('a figure is cited by its number', 'chapters/06-cluster/chapter.html', {}
 
 const pages = ['docs/index', 'docs/preface', 'docs/glossary', 'docs/clauses', 'docs/claims',
   'docs/exercises', 'docs/reference/election', 'docs/scenario-language', 'docs/architecture',
-  'docs/service',
+  'docs/service', 'docs/parts', 'chapters/05-membership/program',
   ...readdirSync(join(source, 'chapters')).map((slug) => `chapters/${slug}/chapter`)];
 const phone = { viewport: { width: 390, height: 800 } };
 inBook('no page is wider than a phone', 'docs/index.html', phone, async (page) => {
