@@ -17,7 +17,7 @@ KINDS = {
     "real-world": "In the real world",
     "design-note": "Design note",
     "mistake": "A common mistake",
-    "summary": "What to keep",
+    "summary": "Summary",
 }
 
 
