@@ -97,6 +97,32 @@ foreach(test ${tests})
   endif()
 endforeach()
 
+# The sample answers in C++ that tests/exercises/answers_test.py grades: one program for each.
+if(RAFT_PROVES_EXERCISES_IN_CPP AND TARGET GTest::gmock)
+  set(script ${PROJECT_SOURCE_DIR}/tests/exercises/answers_test.py)
+  set(samples ${PROJECT_SOURCE_DIR}/tests/exercises/answers/code.toml)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${samples})
+  file(STRINGS ${samples} tables REGEX "^\\[[0-9]+-[0-9]+-[a-z0-9-]+\\]$")
+  foreach(table ${tables})
+    string(REGEX MATCH "([0-9]+)-([0-9]+)-[a-z0-9-]+" name ${table})
+    set(pattern "/0*${CMAKE_MATCH_1}-[^/]*/0*${CMAKE_MATCH_2}-[^/]*/test.cpp$")
+    set(test ${tests})
+    list(FILTER test INCLUDE REGEX ${pattern})
+    cmake_path(GET test PARENT_PATH folder)
+    file(GLOB solution ${folder}/solution/*.h)
+    cmake_path(GET solution FILENAME header)
+    set(with ${CMAKE_CURRENT_BINARY_DIR}/answers/${name})
+    add_custom_command(OUTPUT ${with}/${header}
+      COMMAND ${PYTHON} -B ${script} --write ${name} ${with}/${header}
+      DEPENDS ${samples} ${solution}
+      VERBATIM)
+    exercise_target(answer-${name} ${folder} ${with})
+    target_sources(answer-${name} PRIVATE ${with}/${header})
+    target_compile_options(answer-${name} PRIVATE -w)
+    set_target_properties(answer-${name} PROPERTIES EXCLUDE_FROM_ALL OFF)
+  endforeach()
+endif()
+
 # The battery for a reader's own Raft. All but the reader's class is compiled once.
 file(GLOB battery CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/own-raft/battery/*.cpp)
 list(FILTER battery EXCLUDE REGEX /main.cpp$)

@@ -3,7 +3,6 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
-#include "tutor/hunt.h"
 #include "tutor/predictions.h"
 #include "tutor/task.h"
 
@@ -37,26 +36,39 @@ BrokenRule rule_of(const Json& exercise) {
           .run = text_in(exercise, "run")};
 }
 
+EventPattern pattern_in(const Json& facts, const char* name) {
+  EventPattern pattern;
+  if (!facts.contains(name)) return pattern;
+  for (const auto& [field, value] : facts[name].items()) pattern.emplace_back(field, value.dump());
+  return pattern;
+}
+
 Condition condition_of(const Json& facts) {
-  Condition condition{.says = text_in(facts, "says"), .expect = text_in(facts, "expect")};
-  for (const char* name : {"happened", "never"}) {
-    if (!facts.contains(name)) continue;
-    for (const auto& [field, value] : facts[name].items()) {
-      condition.fields.emplace_back(field, value.dump());
-    }
-  }
-  if (facts.contains("times")) condition.times = facts["times"].get<std::size_t>();
-  if (facts.contains("never")) condition.times = 0;
-  if (facts.contains("statements")) condition.statements = facts["statements"].get<std::size_t>();
-  return condition;
+  const bool never = facts.contains("never");
+  return {.says = text_in(facts, "says"),
+          .expect = text_in(facts, "expect"),
+          .fields = pattern_in(facts, never ? "never" : "happened"),
+          .times = never ? 0U : facts.value("times", 1U),
+          .statements = facts.value("statements", 0U),
+          .on = facts.value("on", 0U),
+          .except = pattern_in(facts, "except"),
+          .after = pattern_in(facts, "after"),
+          .until = pattern_in(facts, "until"),
+          .stale_read = facts.value("stale_read", false)};
 }
 
 Task task_of(const Json& exercise) {
   Task task{.node = text_in(exercise, "node"),
             .without = text_in(exercise, "without"),
-            .liar = text_in(exercise, "liar")};
-  for (const Json& verb : exercise["forbidden"]) task.forbidden.push_back(verb.get<std::string>());
-  for (const Json& facts : exercise["condition"]) task.conditions.push_back(condition_of(facts));
+            .liar = text_in(exercise, "liar"),
+            .servers = exercise.value("servers", 0U),
+            .disks_may_lie = exercise.value("disks_may_lie", false)};
+  for (const Json& verb : exercise.value("forbidden", Json::array())) {
+    task.forbidden.push_back(verb.get<std::string>());
+  }
+  for (const Json& facts : exercise.value("condition", Json::array())) {
+    task.conditions.push_back(condition_of(facts));
+  }
   return task;
 }
 
@@ -66,7 +78,7 @@ Verdict verdict_on(const std::string& mine, const Json& exercise) {
   if (kind == "break") return predicted(mine, key_of(exercise), rule_of(exercise));
   const ReadersFile file{
       .name = text_in(exercise, "file"), .text = mine, .replay = text_in(exercise, "replay")};
-  if (kind == "hunt") return hunt(file, text_in(exercise, "node"), text_in(exercise, "bug"));
+  if (kind == "hunt") return judged_hunt(file, task_of(exercise), text_in(exercise, "bug"));
   return judged(file, task_of(exercise));
 }
 
@@ -91,7 +103,7 @@ std::string dumped(const Json& json) {
 std::string judged(std::string_view request) {
   const Json asked = Json::parse(request, nullptr, false);
   if (!asked.is_object() || !asked.contains("exercise") || !asked.contains("mine")) {
-    return R"({"error":"an object with 'exercise' and 'mine' is wanted"})";
+    return R"({"error":"expected a JSON object with the fields 'exercise' and 'mine'"})";
   }
   const Verdict verdict = verdict_on(text_in(asked, "mine"), asked["exercise"]);
   Json answer{{"solved", verdict.solved}, {"remarks", Json::array()}};

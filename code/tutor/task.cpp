@@ -4,12 +4,16 @@
 
 #include <algorithm>
 #include <array>
+#include <deque>
 #include <iterator>
+#include <map>
 #include <nlohmann/json.hpp>
 
+#include "bugs/bugs.h"
 #include "scenario/why_it_broke.h"
 #include "text/lines.h"
 #include "trace/json_lines.h"
+#include "tutor/hunt.h"
 #include "tutor/words.h"
 
 namespace raft::tutor {
@@ -17,8 +21,12 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-// With these anything could be brought about, on a cluster that no longer is one.
-constexpr auto never_allowed = std::to_array<std::string_view>({"forge", "invariants"});
+// These would hide violations, or change the size of the cluster that a task prescribes.
+constexpr auto forbidden_in_tasks =
+    std::to_array<std::string_view>({"invariants", "join", "add", "remove", "voters"});
+// Disk faults that lose synced data, which is outside Raft's failure model.
+constexpr auto losses_of_synced_data =
+    std::to_array<std::string_view>({"lies", "loses", "reverts"});
 
 bool is_among(const auto& value, const auto& range) {
   return std::ranges::find(range, value) != range.end();
@@ -28,10 +36,10 @@ bool is_among(const auto& value, const auto& range) {
 
 struct Said {
   std::size_t line = 0;
-  std::vector<std::string_view> words = {};  // without `try`
+  std::vector<std::string_view> words = {};  // without `sometimes` and `try`
 };
 
-// The statements; comments are gone, and so is `try`.
+// The statements; comments are gone, and so are `sometimes` and `try`.
 std::vector<Said> statements_of(std::string_view scenario) {
   std::vector<Said> statements;
   std::size_t number = 0;
@@ -39,6 +47,7 @@ std::vector<Said> statements_of(std::string_view scenario) {
     ++number;
     std::vector<std::string_view> words = words_of(line);
     if (words.empty() || words[0] != "note") words = words_of(line.substr(0, line.find('#')));
+    if (words.size() > 2 && words[0] == "sometimes") words.erase(words.begin(), words.begin() + 2);
     if (!words.empty() && words[0] == "try") words.erase(words.begin());
     if (!words.empty()) statements.push_back({.line = number, .words = std::move(words)});
   }
@@ -47,31 +56,58 @@ std::vector<Said> statements_of(std::string_view scenario) {
 
 // Whether it speaks in the name of the one server that may lie.
 bool is_lie_of(std::string_view liar, const Said& said) {
-  return said.words.size() > 1 && said.words[1].starts_with(std::string(liar) + "->");
+  std::string joined;  // the arrow may have spaces around it
+  for (const std::string_view word : said.words) joined += word;
+  return joined.starts_with(fmt::format("forge{}->", liar));
 }
 
-// Why this text is not tried at all, or "".
-std::string refusal(const Task& task, std::string_view scenario) {
-  const std::string node =
-      "node " + task.node + (task.without.empty() ? "" : " without " + task.without);
-  const std::vector<Said> statements = statements_of(scenario);
-  if (std::ranges::none_of(statements,
-                           [&](const Said& said) { return said.words == words_of(node); })) {
-    return fmt::format("This exercise is about one node. Let '{}' stand at the beginning.", node);
+// Why a `disk` statement is not allowed, or "".
+std::string disk_refusal(const Task& task, const Said& said) {
+  for (const std::string_view word : said.words) {
+    if (!is_among(word, losses_of_synced_data) || (word == "lies" && task.disks_may_lie)) continue;
+    return fmt::format("Line {}: '{}' is not allowed here. Solve the exercise without it.",
+                       said.line, word);
   }
-  for (const Said& said : statements) {
+  return "";
+}
+
+// Why the first statement that breaks the task's rules is not allowed, or "".
+std::string statement_refusal(const Task& task, std::string_view scenario) {
+  for (const Said& said : statements_of(scenario)) {
     const std::string_view verb = said.words[0];
     if (verb == "forge" && !task.liar.empty()) {
       if (is_lie_of(task.liar, said)) continue;
-      return fmt::format("Line {}: you have the key of {}, and can speak for nobody else.",
+      return fmt::format("Line {}: you have the key of {}, so you can forge only its messages.",
                          said.line, task.liar);
     }
-    if (is_among(verb, never_allowed) || is_among(verb, task.forbidden)) {
-      return fmt::format("Line {}: '{}' is not allowed here. Reach the goal without it.", said.line,
-                         verb);
+    if (verb == "forge" || is_among(verb, task.forbidden)) {
+      return fmt::format("Line {}: '{}' is not allowed here. Solve the exercise without it.",
+                         said.line, verb);
     }
+    if (verb != "disk") continue;
+    if (std::string refused = disk_refusal(task, said); !refused.empty()) return refused;
   }
   return "";
+}
+
+// Why this text is not tried at all, or "".
+std::string refusal(Task task, std::string_view scenario) {
+  const std::string node =
+      "node " + task.node + (task.without.empty() ? "" : " without " + task.without);
+  if (std::ranges::none_of(statements_of(scenario),
+                           [&](const Said& said) { return said.words == words_of(node); })) {
+    return fmt::format("This exercise needs the line '{}' at the top of the scenario.", node);
+  }
+  for (const std::string_view verb : forbidden_in_tasks) task.forbidden.emplace_back(verb);
+  return statement_refusal(task, scenario);
+}
+
+// Why the cluster has the wrong size, or "".
+std::string size_refusal(const Task& task, const Scenario& scenario) {
+  if (task.servers == 0 || scenario.setup.servers == task.servers) return "";
+  return fmt::format(
+      "This exercise needs {0} servers, but the scenario has {1}. Write 'servers {0}'.",
+      task.servers, scenario.setup.servers);
 }
 
 // ---- the run
@@ -105,22 +141,112 @@ std::vector<trace::Expectation> answers_in(const Trace& trace, const Task& task)
   }
   const std::size_t earlier = answers.size() - std::min(answers.size(), asked.size());
   answers.erase(answers.begin(), answers.begin() + static_cast<std::ptrdiff_t>(earlier));
+  // If the run ended early, these are the reader's own expectations.
+  if (!std::ranges::equal(answers, asked, {}, &trace::Expectation::text)) answers.clear();
   return answers;
 }
 
-bool is_like(const TraceEvent& event, const Condition& condition) {
-  const std::pair<std::string, std::string> kind{"kind", Json(kind_name(event.what)).dump()};
-  if (!is_among(kind, condition.fields)) return false;
+bool value_matches(const Json& value, const Json& wanted) {
+  if (wanted.is_array() && value.is_array()) {
+    return std::all_of(wanted.begin(), wanted.end(), [&](const Json& one) {
+      return std::any_of(value.begin(), value.end(),
+                         [&](const Json& element) { return value_matches(element, one); });
+    });
+  }
+  if (wanted.is_array()) return std::find(wanted.begin(), wanted.end(), value) != wanted.end();
+  if (!wanted.is_object()) return value == wanted;
+  if (value.is_number()) {
+    return !(wanted.contains("min") && value < wanted["min"]) &&
+           !(wanted.contains("max") && wanted["max"] < value);
+  }
+  for (auto field = wanted.begin(); field != wanted.end(); ++field) {
+    if (!value.contains(field.key()) || !value_matches(value[field.key()], *field)) return false;
+  }
+  return true;
+}
+
+// An empty pattern matches no event.
+bool is_like(const TraceEvent& event, const EventPattern& pattern) {
+  if (pattern.empty()) return false;
+  for (const auto& [name, value] : pattern) {  // rules out most events without serializing them
+    if (name == "kind" && !value.contains(kind_name(event.what))) return false;
+  }
   const Json line = Json::parse(to_json(event));
-  return std::ranges::all_of(condition.fields, [&](const auto& field) {
-    return line.contains(field.first) && line[field.first].dump() == field.second;
+  return std::ranges::all_of(pattern, [&](const auto& field) {
+    return line.contains(field.first) &&
+           value_matches(line[field.first], Json::parse(field.second));
   });
 }
 
 bool happened(const Trace& trace, const Condition& condition) {
-  const auto count = static_cast<std::size_t>(std::ranges::count_if(
-      trace.events, [&](const TraceEvent& event) { return is_like(event, condition); }));
-  return condition.times == 0 ? count == 0 : count >= condition.times;
+  std::size_t count = 0;
+  ServerSet servers;
+  bool counting = condition.after.empty();
+  for (const TraceEvent& event : trace.events) {
+    if (counting && is_like(event, condition.fields) && !is_like(event, condition.except)) {
+      ++count;
+      if (event.server) servers.add(*event.server);
+    }
+    counting = counting ? !is_like(event, condition.until) : is_like(event, condition.after);
+  }
+  if (condition.times == 0) return condition.on == 0 ? count == 0 : servers.size() < condition.on;
+  return count >= condition.times && servers.size() >= condition.on;
+}
+
+// Follows a trace, and notices a read that misses a write applied before the read began.
+class StaleReadDetector {
+ public:
+  bool found() const { return found_; }
+
+  void observe(ServerId server, const trace::Applied& applied) {
+    applied_[server] = applied.index;
+    const std::size_t equals = applied.command.find('=');
+    if (equals == std::string::npos) return;
+    Write& latest = latest_[applied.command.substr(0, equals)];
+    if (applied.index > latest.index) latest = {applied.index, applied.command.substr(equals + 1)};
+  }
+  void observe(ServerId server, const trace::ReadAsked& read) {
+    std::deque<Write>& pending = pending_[server][read.key];
+    if (read.policy == ReadPolicy::local) {
+      pending.emplace_front();  // answered at once, and allowed to be stale
+    } else {
+      pending.push_back(latest_[read.key]);
+    }
+  }
+  void observe(ServerId server, const trace::ReadAnswered& answer) {
+    std::deque<Write>& pending = pending_[server][answer.key];
+    if (pending.empty()) return;
+    const Write& due = pending.front();
+    found_ |= answer.value && *answer.value != due.value && applied_[server] < due.index;
+    pending.pop_front();
+  }
+  void observe(ServerId server, const trace::Crashed&) { pending_.erase(server); }
+  // The reads of a `clients` workload are checked by `expect linearizable`.
+  void observe(ServerId, const trace::Expectation& expectation) {
+    found_ |= !expectation.met && expectation.text.starts_with("linearizable");
+  }
+  void observe(ServerId, const auto&) {}
+
+ private:
+  struct Write {
+    LogIndex index;
+    std::string value;
+  };
+
+  std::map<std::string, Write> latest_;  // by key
+  std::map<ServerId, LogIndex> applied_;
+  // For each unanswered read, the write that it must reflect.
+  std::map<ServerId, std::map<std::string, std::deque<Write>>> pending_;
+  bool found_ = false;
+};
+
+bool has_stale_read(const Trace& trace) {
+  StaleReadDetector detector;
+  for (const TraceEvent& event : trace.events) {
+    const ServerId server = event.server.value_or(ServerId{});
+    std::visit([&](const auto& what) { detector.observe(server, what); }, event.what);
+  }
+  return detector.found();
 }
 
 Remark mark(const Condition& condition, bool met) {
@@ -131,7 +257,7 @@ Remark weighed(const Condition& condition, const trace::Expectation& answer) {
   Remark remark = mark(condition, answer.met);
   if (answer.met) return remark;
   // A log as the language writes it says more than any words.
-  if (condition.expect.contains("= [")) remark.under.push_back("asked: " + condition.expect);
+  if (condition.expect.contains("= [")) remark.under.push_back("expected: " + condition.expect);
   if (!answer.found.empty()) remark.under.push_back("found: " + answer.found);
   return remark;
 }
@@ -151,7 +277,8 @@ Verdict weighed(const ReadersFile& mine, const Task& task, const Trace& trace,
     verdict.remarks.push_back(!condition.expect.empty() ? weighed(condition, *answer++)
                               : condition.statements > 0
                                   ? weighed_length(condition, length(mine.text))
-                                  : mark(condition, happened(trace, condition)));
+                              : condition.stale_read ? mark(condition, has_stale_read(trace))
+                                                     : mark(condition, happened(trace, condition)));
   }
   verdict.solved = std::ranges::none_of(
       verdict.remarks, [](const Remark& remark) { return remark.kind == Remark::Kind::wrong; });
@@ -174,8 +301,11 @@ Verdict judged(const ReadersFile& mine, const Task& task) {
     const auto own = up_to(lines, scenario.error());
     if (!own.empty()) return {.remarks = told(own)};
     return not_yet(
-        "Your cluster cannot be asked what this exercise asks. Does it have as many servers as the "
-        "goal says?");
+        "The exercise's conditions mention servers that your cluster doesn't have. Check the "
+        "'servers' line.");
+  }
+  if (std::string refused = size_refusal(task, *scenario); !refused.empty()) {
+    return not_yet(refused);
   }
   if (std::string refused = too_long(*scenario); !refused.empty()) return not_yet(refused);
   const ScenarioRun run = run_scenario(*scenario);
@@ -185,9 +315,34 @@ Verdict judged(const ReadersFile& mine, const Task& task) {
   const auto asked = std::ranges::count_if(
       task.conditions, [](const Condition& condition) { return !condition.expect.empty(); });
   if (std::ssize(answers) < asked) {
-    return not_yet("Your scenario does not run to its end:", told(run, mine));
+    return not_yet("Your scenario stops before its last statement:", told(run, mine));
   }
   return weighed(mine, task, run.stage().trace(), answers);
+}
+
+Verdict judged_hunt(const ReadersFile& mine, const Task& task, std::string_view bug) {
+  if (std::string refused = statement_refusal(task, mine.text); !refused.empty()) {
+    return not_yet(refused);
+  }
+  // The two runs must differ only in the bug, whichever node the scenario names.
+  const std::string node = task.node.empty() ? "raft" : task.node;
+  Verdict verdict = hunt(mine, node, bug);
+  const auto scenario = parse_scenario(mine.text, mine.name);
+  if (!scenario) return verdict;
+  if (!verdict.solved && scenario->setup.node != find_node_type(node).value()) {
+    verdict.remarks.push_back(
+        {.says = fmt::format("This exercise is graded on 'node {}'. Put that line at the top of "
+                             "your scenario, so that it runs the same way for you.",
+                             node)});
+  }
+  if (!verdict.solved || task.conditions.empty()) return verdict;
+  const ScenarioRun run =
+      run_scenario(*scenario, {.node = &find_bug(bug).value()->node, .go_on = true});
+  Verdict conditions = weighed(mine, task, run.stage().trace(), {});
+  if (conditions.solved) return verdict;
+  return not_yet(
+      "Your scenario fails only with the bug, but it misses a condition of the exercise:",
+      std::move(conditions.remarks));
 }
 
 }  // namespace raft::tutor

@@ -35,8 +35,8 @@ std::string joined(const std::vector<std::string>& lines, std::size_t from) {
   return text;
 }
 
-// "majority_of(4) is 2, and should be 3" from the library's four or five lines, and what follows
-// them: what the author of the test has to say.
+// Condenses GoogleTest's message to "majority_of(4) is 2, but should be 3.", followed by the test's
+// own explanation. For a true-or-false check, the explanation alone is shown if there is one.
 std::string sentence(std::string_view message) {
   constexpr std::string_view as_it_is = "Failed\n";
   if (message.starts_with(as_it_is)) return std::string(message.substr(as_it_is.size()));
@@ -54,17 +54,18 @@ std::string sentence(std::string_view message) {
     const std::string what = lines[at];
     const std::string is = value(at);
     const std::string should = value(at);
-    told = fmt::format("{} is {}, and should be {}", what, is, should);
+    told = fmt::format("{} is {}, but should be {}.", what, is, should);
   } else if (lines.size() >= 3 && lines[1].starts_with(actual)) {
     const std::string is = lines[1].substr(actual.size());
-    told = fmt::format("{} is {}, and should be {}", lines[0].substr(of.size()), is,
+    told = fmt::format("{} is {}, but should be {}.", lines[0].substr(of.size()), is,
                        is == "true" ? "false" : "true");
     at = 3;
+    if (lines.size() > at) told.clear();
   } else {
     return std::string(message);
   }
-  const std::string said = joined(lines, at);
-  return told + (told.empty() || said.empty() ? "" : ": ") + said;
+  const std::string said = joined(lines_of(message), at);
+  return told + (told.empty() || said.empty() ? "" : "\n") + said;
 }
 
 std::string in_words(std::string_view name) {
@@ -100,7 +101,7 @@ class Sentences : public testing::EmptyTestEventListener {
     }
   }
   void OnTestEnd(const testing::TestInfo& test) override {
-    if (told_ > most) fmt::print(report(), "  and {} more like these\n", told_ - most);
+    if (told_ > most) fmt::print(report(), "  Further failures in this test: {}\n", told_ - most);
     if (test.result()->Passed()) fmt::print(report(), "✓ {}\n", title_);
   }
 

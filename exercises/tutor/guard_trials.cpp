@@ -12,7 +12,6 @@
 #include "core/random.h"
 #include "security/guarded_store.h"
 #include "store/encoding.h"
-#include "store/words.h"
 
 using namespace raft::store;
 using namespace raft::security;
@@ -68,8 +67,10 @@ struct Attempt {
 std::string trouble(Check check, const std::string& what, const Txn& txn) {
   const bool yours = check(rights_of_counter(), txn);
   if (yours == lets_through<Guard>(txn)) return "";
-  return fmt::format("The counter wants to {}.\nYour check says {}, and he may{}.", what,
-                     yours ? "yes" : "no", yours ? " not" : "");
+  return fmt::format(
+      "Request: {}\nYou {} it, but it should be {}. The counter may read and write keys under "
+      "coats/, and only write keys under lost/.",
+      what, yours ? "allowed" : "denied", yours ? "denied" : "allowed");
 }
 
 std::string trouble(Check check, const std::vector<Attempt>& attempts) {
@@ -80,6 +81,34 @@ std::string trouble(Check check, const std::vector<Attempt>& attempts) {
 }
 
 Txn only(Operation operation) { return {.success = {std::move(operation)}}; }
+
+std::string describe_keys(const std::string& key, const std::string& range_end) {
+  return range_end.empty() ? key : key + ".." + range_end;
+}
+
+std::string describe(const Txn& txn);
+std::string describe(const Range& range) {
+  return "get " + describe_keys(range.key, range.range_end);
+}
+std::string describe(const Put& put) {
+  return "put " + put.key + (put.prev_kv ? " with prev_kv" : "");
+}
+std::string describe(const DeleteRange& range) {
+  return "delete " + describe_keys(range.key, range.range_end) +
+         (range.prev_kv ? " with prev_kv" : "");
+}
+
+std::string describe(const Txn& txn) {
+  std::string parts;
+  const auto add = [&](const std::string& part) { parts += (parts.empty() ? "" : "; ") + part; };
+  const auto text_of = [](const Operation& operation) {
+    return std::visit([](const auto& request) { return describe(request); }, operation.request);
+  };
+  for (const Compare& one : txn.compare) add("compare " + describe_keys(one.key, one.range_end));
+  for (const Operation& one : txn.success) add("on success, " + text_of(one));
+  for (const Operation& one : txn.failure) add("on failure, " + text_of(one));
+  return "txn {" + parts + "}";
+}
 
 // Draws what a counter may think of in a long night.
 class Night {
@@ -124,7 +153,7 @@ std::string trouble_with_deeds(Check check) {
   return trouble(check, {{"put coats/7", only({Put{.key = "coats/7"}})},
                          {"put safe/code", only({Put{.key = "safe/code"}})},
                          {"delete coats/7", only({DeleteRange{.key = "coats/7"}})},
-                         {"delete all from coats/7 to safe/z",
+                         {"delete the range from coats/7 to safe/z",
                           only({DeleteRange{.key = "coats/7", .range_end = "safe/z"}})},
                          {"get coats/7", only({Range{.key = "coats/7"}})},
                          {"get safe/code", only({Range{.key = "safe/code"}})}});
@@ -134,47 +163,52 @@ std::string trouble_with_answers(Check check) {
   return trouble(
       check,
       {{"put lost/hat", only({Put{.key = "lost/hat"}})},
-       {"put lost/hat, and hear what was there", only({Put{.key = "lost/hat", .prev_kv = true}})},
-       {"delete lost/hat, and hear what was there",
+       {"put lost/hat and return its previous value",
+        only({Put{.key = "lost/hat", .prev_kv = true}})},
+       {"delete lost/hat and return its previous value",
         only({DeleteRange{.key = "lost/hat", .prev_kv = true}})},
-       {"ask whether safe/code is 4711",
+       {"compare the value of safe/code with 4711",
         {.compare = {{.target = CompareTarget::value, .key = "safe/code", .value = secret}}}}});
 }
 
 std::string trouble_with_what_is_inside(Check check) {
-  return trouble(check,
-                 {{"put safe/code if coats/7 is not there",
-                   {.compare = {{.key = "coats/7"}}, .success = {{Put{.key = "safe/code"}}}}},
-                  {"get safe/code if coats/7 is there",
-                   {.compare = {{.key = "coats/7"}}, .failure = {{Range{.key = "safe/code"}}}}},
-                  {"get safe/code, in a transaction inside the transaction",
-                   only({only({Range{.key = "safe/code"}})})},
-                  {"get coats/7, in a transaction inside the transaction",
-                   only({only({Range{.key = "coats/7"}})})}});
+  return trouble(
+      check, {{"put safe/code in the success branch",
+               {.compare = {{.key = "coats/7"}}, .success = {{Put{.key = "safe/code"}}}}},
+              {"get safe/code in the failure branch",
+               {.compare = {{.key = "coats/7"}}, .failure = {{Range{.key = "safe/code"}}}}},
+              {"get safe/code in a nested transaction", only({only({Range{.key = "safe/code"}})})},
+              {"get coats/7 in a nested transaction", only({only({Range{.key = "coats/7"}})})}});
 }
 
 std::string trouble_with_drawn_transactions(Check check) {
   Night night(12);
   for (int i = 0; i < 5000; ++i) {
     const Txn txn = night.transaction();
-    const std::string words = in_words(raft::store::Request(txn));
-    if (auto found = trouble(check, "do this: " + words, txn); !found.empty()) return found;
+    if (auto found = trouble(check, describe(txn), txn); !found.empty()) return found;
   }
   return "";
 }
 
 std::string passed_by_the_guard(const Txn& txn) {
   if (!lets_through<Guard>(txn)) return "";
-  return "The right guard lets this through. It takes nothing that the counter may not have.";
+  return "The correct permission check allows this request. Yours must be one that it denies.";
 }
 
 std::string code_kept_by_the_hasty_guard(const Txn& txn) {
-  if (!lets_through<LooksAtTheTopOnly>(txn)) return "The hasty guard refuses it, too.";
-  Store store;
-  store.execute(Put{.key = "safe/code", .value = secret});
-  const std::string answer = encoded(store.execute(txn));
-  const auto now = std::get<RangeResponse>(store.read(Range{.key = "safe/code"}).value().body).kvs;
-  const bool changed = now.empty() || now.front()->value != secret;
-  if (changed || answer.find(secret) != answer.npos) return "";
-  return "The hasty guard lets it through. But the code is still 4711, and nobody has told it.";
+  if (!lets_through<LooksAtTheTopOnly>(txn))
+    return "The buggy permission check also denies this request.";
+  // A response reveals something about the code only if it depends on the code.
+  std::vector<std::string> responses;
+  for (const char* code : {secret, "0815"}) {
+    Store store;
+    store.execute(Put{.key = "safe/code", .value = code});
+    responses.push_back(encoded(store.execute(txn)));
+    const auto now =
+        std::get<RangeResponse>(store.read(Range{.key = "safe/code"}).value().body).kvs;
+    if (now.empty() || now.front()->value != code) return "";
+  }
+  if (responses[0] != responses[1]) return "";
+  return "The buggy permission check allows this request, but it neither reveals nor changes "
+         "safe/code.";
 }

@@ -34,19 +34,19 @@ class Night {
     if (taken == nullptr || !taken->succeeded) return false;
     program.locked = answer->revision;
     program.token = rules_.token(*answer, program.lease);
-    note(fmt::format("{} gets the lock at revision {}, and signs with {}.", program.name,
+    note(fmt::format("{} acquires the lock at revision {}, with fencing token {}.", program.name,
                      program.locked, program.token));
     return true;
   }
   // Its time is over, whether it knows or not.
   void lease_ends(const Program& program) {
     store_.execute(LeaseRevoke{.id = program.lease});
-    note(fmt::format("The lease of {} has run out.", program.name));
+    note(fmt::format("{}'s lease expires.", program.name));
   }
   bool writes(const Program& program) {
     const bool admitted = rules_.admits(remembered_, program.token);
-    note(fmt::format("{} writes, signed with {}: {}.", program.name, program.token,
-                     admitted ? "done" : "refused"));
+    note(fmt::format("{} writes with token {}: {}.", program.name, program.token,
+                     admitted ? "accepted" : "rejected"));
     return admitted;
   }
   void somebody_else_writes() { store_.execute(Put{.key = "umbrellas"}); }
@@ -62,10 +62,10 @@ class Night {
   std::string story_;
 };
 
-constexpr auto must_have_it = "Nobody else has the lock. It should get it.";
-constexpr auto must_write = "It has the lock. Its write should be done.";
+constexpr auto must_have_it = "The lock is free, but the transaction to acquire it failed.";
+constexpr auto must_write = "This program holds the lock, so its write should be accepted.";
 constexpr auto must_not_write =
-    "Another one has had the lock since, and has written. This write should be refused.";
+    "A later holder of the lock has already written, so this write should be rejected.";
 
 std::string trouble_on_a_drawn_night(const LockRules& rules, std::uint64_t seed) {
   raft::Random random(seed);
@@ -99,13 +99,14 @@ std::string trouble_with_two(const LockRules& rules) {
   Night night(rules);
   Program a{'A'};
   Program b{'B'};
-  if (!night.takes(a)) return night.story("A wants the lock. " + std::string(must_have_it));
-  if (night.takes(b)) return night.story("A has it still. B should have been refused.");
+  if (!night.takes(a)) return night.story(must_have_it);
+  if (night.takes(b))
+    return night.story("A still holds the lock, so B's transaction should have failed.");
   night.lease_ends(a);
   if (night.takes(b)) return "";
   return night.story(
-      "B wants the lock and does not get it, now or ever. The key should end with "
-      "the lease.");
+      "B can't acquire the lock. Attach the key to the lease, so that it is deleted when the lease "
+      "expires.");
 }
 
 std::string trouble_in_turn(const LockRules& rules) {

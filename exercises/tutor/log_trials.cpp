@@ -63,10 +63,10 @@ class SmallLog {
     }
     const auto sectors = sectors_behind(bytes, place_);
     const Finding finding = decide_(sectors);
-    seen_ =
-        fmt::format("{} it finds  {}  and you say: {}.",
-                    batches_ == 0 ? "At the beginning" : fmt::format("Behind batch {}", batches_),
-                    picture_of(sectors), told(finding));
+    seen_ = fmt::format(
+        "{}, the sectors are [{}], and you returned {}.",
+        batches_ == 0 ? "At the start of the file" : fmt::format("After batch {}", batches_),
+        picture_of(sectors), told(finding));
     if (!std::holds_alternative<Damaged>(finding)) clear(finding, sectors);
     return finding;
   }
@@ -105,19 +105,20 @@ class SmallLog {
 // What a server tells that will not start, though its disk has kept every promise.
 std::string refused_for_nothing(const SmallLog& log) {
   std::string text =
-      "Nothing but the power has failed, and the server refuses to start.\n" + log.seen();
-  if (log.left_over().empty()) return text;
-  return text + "\nIt comes from an earlier start, which left something behind.\n" +
-         log.left_over();
+      "The server refuses to start after a power failure, although no data is corrupt.\n" +
+      log.seen();
+  if (log.left_over().empty()) return text + "\n" + sector_legend;
+  return text + "\nAn earlier restart left part of a torn batch on the disk.\n" + log.left_over() +
+         "\n" + sector_legend;
 }
 
 // What comes of damage to one of the batches, which were all synced.
 std::string not_refused(SmallLog log, std::uint64_t batches, const std::string& damage) {
   if (std::holds_alternative<Damaged>(log.start())) return "";
   return fmt::format(
-      "{} batches were synced, and clients know of them. Then {}.\n{}\nSo the server goes on with "
-      "{} of {} batches, and nobody is told.",
-      batches, damage, log.seen(), log.batches(), batches);
+      "{} batches were synced and acknowledged. Then {}.\n{}\nThe server continues with {} of {} "
+      "batches and reports no error. Return Damaged instead.\n{}",
+      batches, damage, log.seen(), log.batches(), batches, sector_legend);
 }
 
 }  // namespace
@@ -148,14 +149,14 @@ std::string trouble_after_damage(EndOfLog decide) {
     SmallLog log = whole;
     log.disk.flip(file, bit);
     const std::string trouble =
-        not_refused(log, 4, fmt::format("one bit of sector {} flips", bit / bits + 1));
+        not_refused(log, 4, fmt::format("one bit flips in sector {} of the file", bit / bits));
     if (!trouble.empty()) return trouble;
   }
   for (std::uint64_t sector = 0; sector < before_the_last; ++sector) {
     SmallLog log = whole;
     log.lose(sector);
     const std::string trouble =
-        not_refused(log, 4, fmt::format("sector {} is zeros again", sector + 1));
+        not_refused(log, 4, fmt::format("sector {} of the file reverts to zeros", sector));
     if (!trouble.empty()) return trouble;
   }
   return "";
@@ -190,7 +191,7 @@ std::string picture_of(std::span<const Sector> sectors) {
                : sector.content == Content::valid ? std::to_string(sector.left)
                                                   : "?";
   }
-  return picture.empty() ? "no sector" : picture;
+  return picture.empty() ? "" : picture;
 }
 
 std::vector<Sector> sectors_in(std::string_view picture) {
@@ -206,10 +207,10 @@ std::vector<Sector> sectors_in(std::string_view picture) {
 
 std::string told(const Finding& finding) {
   if (const auto* torn = std::get_if<Torn>(&finding)) {
-    return fmt::format("torn, {} sector{}", torn->sectors, torn->sectors == 1 ? "" : "s");
+    return fmt::format("Torn{{{}}}", torn->sectors);
   }
   if (const auto* damaged = std::get_if<Damaged>(&finding)) {
-    return fmt::format("damaged, sector {}", damaged->sector);
+    return fmt::format("Damaged{{{}}}", damaged->sector);
   }
-  return "the end";
+  return "End{}";
 }

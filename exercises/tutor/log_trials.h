@@ -32,5 +32,9 @@ std::vector<Sector> sectors_behind(std::string_view segment,
 std::string picture_of(std::span<const Sector> sectors);
 std::vector<Sector> sectors_in(std::string_view picture);
 
-/// "torn, 3 sectors"
+/// Explains the notation of picture_of().
+inline constexpr const char* sector_legend =
+    "(A number is a valid sector's `left`, · is zeros, and ? is `other`.)";
+
+/// The finding as C++, such as "Torn{3}".
 std::string told(const Finding& finding);

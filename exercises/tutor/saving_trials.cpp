@@ -46,17 +46,18 @@ std::string operation(const Works& works, std::size_t place) {
 
 // What a server reads that starts with these bytes; none: there is no such file.
 std::string read_as(const std::optional<std::string>& bytes) {
-  if (!bytes) return "there is no file promises";
-  if (bytes->empty()) return "promises is there, and has no bytes in it";
-  if (*bytes == std::string(bytes->size(), 'o')) return "promises says what it said before";
+  if (!bytes) return "the file promises is missing";
+  if (bytes->empty()) return "the file promises is empty";
+  if (*bytes == std::string(bytes->size(), 'o'))
+    return "the file promises still has its old contents";
   std::string sectors;
   for (std::size_t at = 0; at < bytes->size(); at += sector_size) {
     const std::string part = bytes->substr(at, sector_size);
     const auto is = [&](char byte) { return part == std::string(part.size(), byte); };
     sectors += sectors.empty() ? "" : ", ";
-    sectors += is('o') ? "old" : is('n') ? "new" : is('\0') ? "zeros" : "a mixture";
+    sectors += is('o') ? "old data" : is('n') ? "new data" : is('\0') ? "zeros" : "a mixture";
   }
-  return "the sectors of promises are: " + sectors;
+  return "the sectors of the file promises contain: " + sectors;
 }
 
 // ---- on the disk
@@ -99,12 +100,12 @@ std::string trouble_without_failures(const Attempt& attempt) {
   SimulatedDisk disk = disk_with(attempt.before());
   for (std::size_t i = 0; i < works.size(); ++i) {
     if (const auto error = perform(disk, works[i])) {
-      return fmt::format("The disk refuses {}:\n{}.", operation(works, i), error->text);
+      return fmt::format("The disk rejects {}:\n{}.", operation(works, i), error->text);
     }
   }
   const auto bytes = bytes_on(disk);
   if (bytes == attempt.after()) return "";
-  return fmt::format("When all {} operations are done, {}.", works.size(), read_as(bytes));
+  return fmt::format("After all {} operations, {}.", works.size(), read_as(bytes));
 }
 
 std::string trouble_while_saving(const Attempt& attempt) {
@@ -114,8 +115,8 @@ std::string trouble_while_saving(const Attempt& attempt) {
     perform(disk, works[i]);
     const std::string wrong = wrong_after_failure(disk, attempt, false);
     if (wrong.empty()) continue;
-    return fmt::format("The power fails after {}.\nWhen the server comes back, {}.",
-                       operation(works, i), wrong);
+    return fmt::format("The power fails after {}.\nAfter the restart, {}.", operation(works, i),
+                       wrong);
   }
   return "";
 }
@@ -127,8 +128,8 @@ std::string trouble_once_saved(const Attempt& attempt) {
   const std::string wrong = wrong_after_failure(disk, attempt, true);
   if (wrong.empty()) return "";
   return fmt::format(
-      "All {} operations are done, the vote is in the mail, and the power fails.\nWhen the server "
-      "comes back, {}.",
+      "All {} operations finish, the server sends its vote, and then the power fails.\nAfter the "
+      "restart, {}.",
       works.size(), wrong);
 }
 
@@ -159,7 +160,7 @@ std::string trouble_with_needless_work(Saving save) {
     Attempt without = whole;
     without.works.erase(without.works.begin() + static_cast<std::ptrdiff_t>(i));
     if (!any_trouble(without).empty()) continue;
-    return fmt::format("Nothing is lost without {}, whenever the power fails.",
+    return fmt::format("You can remove {}. The save is safe without it.",
                        operation(whole.works, i));
   }
   return "";
@@ -170,6 +171,6 @@ std::string trouble_with_one_sector(Saving save) {
   std::string trouble = any_trouble(small);
   const auto syncs = std::ranges::count_if(small.works, is_sync);
   if (!trouble.empty() || syncs <= 1) return trouble;
-  return fmt::format("300 bytes are safe after {} syncs. They fit into one sector: one is enough.",
-                     syncs);
+  return fmt::format(
+      "You use {} syncs to save 300 bytes. They fit in one sector, so one sync is enough.", syncs);
 }

@@ -23,7 +23,10 @@ struct YourCompaction : Compaction {
     node.obey(request.from, node);
     const LogPosition last = request.message.snapshot->last;
     Log after = node.log;
-    if (!your_install(after, last)) {
+    const bool restores = last.index >= after.start() && your_install(after, last);
+    if (restores && last.index <= node.commit_index && after.last() == node.log.last()) {
+      // Restoring the snapshot and applying the kept entries again would give the current state.
+    } else if (!restores) {
       adopt(std::move(after), node);
       node.commit_to(std::min(last.index, node.log.last_index()), node);
     } else if (keep(request.message, node)) {

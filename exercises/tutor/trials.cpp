@@ -28,13 +28,15 @@ NodeType yours(const std::string& name, raft::MakeHost make) {
 // How the failure is told: the invariant's report, or what was demanded and did not come.
 std::string told(const NodeType& node, const DrawnRun& run, const ShortRun& shortened) {
   if (!shortened.violation) {
-    return fmt::format("With what you wrote, the cluster fails in drawn run {}:\n\n  {}\n",
-                       run.seed, shortened.failure);
+    return fmt::format(
+        "With your code, the cluster fails the randomized simulation with seed {}:\n\n  {}\n",
+        run.seed, shortened.failure);
   }
-  return raft::violation_report(*shortened.violation, {.run = fmt::format("drawn run {}", run.seed),
-                                                       .node = {.name = node.name},
-                                                       .seed = run.seed,
-                                                       .schedule = shortened.lines});
+  return raft::violation_report(*shortened.violation,
+                                {.run = fmt::format("randomized simulation {}", run.seed),
+                                 .node = {.name = node.name},
+                                 .seed = run.seed,
+                                 .schedule = shortened.lines});
 }
 
 std::string told(const raft::ScenarioRun& run) {
@@ -42,8 +44,8 @@ std::string told(const raft::ScenarioRun& run) {
     return raft::violation_report(*run.stage().violation(), {.run = run.stage().setup().title});
   }
   const raft::Diagnostic& failure = run.failures().front();
-  return fmt::format("With what you wrote, {} fails in line {}:\n\n  {}\n", failure.file,
-                     failure.line, failure.message);
+  return fmt::format("With your code, {} fails at line {}:\n\n  {}\n", failure.file, failure.line,
+                     failure.message);
 }
 
 std::string text_of(const std::string& file) {
@@ -63,8 +65,8 @@ std::string trouble_in_drawn_runs(const std::string& name, raft::MakeHost make, 
     std::ofstream file("my/trouble.raft");
     for (const std::string& line : shortened.lines) file << line << '\n';
     return told(node, run, shortened) +
-           "\nThe scenario is in my/trouble.raft. The right node passes it: ./learn run "
-           "my/trouble.raft\n";
+           "\nThe failing scenario is saved in my/trouble.raft. To see how the correct "
+           "implementation handles it, run:\n  ./learn run my/trouble.raft\n";
   }
   return "";
 }
@@ -80,5 +82,7 @@ std::string trouble_in_scenario(const std::string& file, const std::string& name
   const NodeType node = yours(name, make);
   const raft::ScenarioRun run = raft::run_scenario(*std::move(scenario), {.node = &node});
   if (run.passed()) return "";
-  return told(run) + "\nThe right node passes it: ./learn run " + file + "\n";
+  return told(run) +
+         "\nTo see how the correct implementation handles this scenario, run:\n  ./learn run " +
+         file + "\n";
 }

@@ -24,9 +24,7 @@ class Display {
       const auto [name, what_came] = perform(step);
       note(name, what_came);
     }
-    std::string last = "nothing";
-    while (const auto heard = hear()) last = *heard;
-    note("evening", "the last that it hears is: " + last);
+    while (const auto heard = hear()) note("(at end)", *heard);
   }
 
   /// The first revision that it has never heard of.
@@ -44,16 +42,17 @@ class Display {
       case Step::change:
         store_.execute(Put{.key = "locker"});
         watches_.applied(store_);
-        return {"change", fmt::format("the store is at revision {}", store_.revision())};
+        return {"change", fmt::format("the store advances to revision {}", store_.revision())};
       case Step::ask:
         watches_.request_progress(connection_);
-        return {"ask", "\"Up to where have I been told everything?\""};
+        return {"ask", "the display requests a progress notification"};
       case Step::hear:
-        return {"hear", hear().value_or("nothing has come")};
+        return {"hear", hear().value_or("no message is waiting")};
       case Step::reconnect:
         watches_.close(connection_++);
         watch();
-        return {"reconnect", fmt::format("\"From revision {} on, please.\"", told_ + 1)};
+        return {"reconnect",
+                fmt::format("the display resumes its watch from revision {}", told_ + 1)};
     }
     return {};
   }
@@ -67,13 +66,14 @@ class Display {
     const auto response = watches_.next(connection_, store_);
     if (!response) return std::nullopt;
     told_ = response->revision;
-    if (response->events.empty()) return fmt::format("\"You know all up to revision {}.\"", told_);
+    if (response->events.empty())
+      return fmt::format("the display receives a progress notification for revision {}", told_);
     std::string changes;
     for (const Event& event : response->events) {
       heard_.insert(event.kv->mod_revision);
       changes += fmt::format("{}{}", changes.empty() ? "" : ", ", event.kv->mod_revision);
     }
-    return fmt::format("the change of revision {}", changes);
+    return fmt::format("the display receives the change at revision {}", changes);
   }
 
   void note(const std::string& name, const std::string& what_came) {
@@ -100,12 +100,13 @@ Display<AnyWatches> display_on(const Day& day) {
 std::string lost_on(const Day& day) {
   const auto display = display_on<Watches>(day);
   if (!display.lost()) return "";
-  return fmt::format("{}The display has never heard of revision {}.", display.story(),
+  return fmt::format("{}The display never received the change at revision {}.", display.story(),
                      *display.lost());
 }
 
 std::string escape_on(const Day& day) {
   const auto display = display_on<SaysAllTooEarly>(day);
   if (display.lost()) return "";
-  return display.story() + "The display has heard of every change. The bug gets away.";
+  return display.story() +
+         "The display received every change, so these steps don't expose the bug.";
 }

@@ -97,7 +97,7 @@ TEST(TheEndOfALog, that_is_taken_for_torn_whatever_it_is_loses_batches) {
     return Torn{sectors.size()};
   };
   EXPECT_EQ(trouble_after_power_failures(cuts), "");
-  EXPECT_THAT(trouble_after_damage(cuts), HasSubstr("goes on with 0 of 4 batches"));
+  EXPECT_THAT(trouble_after_damage(cuts), HasSubstr("continues with 0 of 4 batches"));
 }
 
 TEST(TheEndOfALog, that_is_taken_for_damaged_whatever_it_is_keeps_servers_from_starting) {
@@ -116,7 +116,7 @@ TEST(TheEndOfALog, that_is_not_cleared_away_is_in_the_way_later) {
     }
     return End{};
   };
-  EXPECT_THAT(trouble_after_power_failures(goes_on), HasSubstr("which left something behind"));
+  EXPECT_THAT(trouble_after_power_failures(goes_on), HasSubstr("left part of a torn batch"));
 }
 
 // ---- a file that is saved
@@ -141,11 +141,11 @@ TEST(AFile, is_saved_by_five_operations_of_which_none_is_needless) {
 }
 
 TEST(AFile, is_not_saved_by_four_of_them) {
-  EXPECT_THAT(trouble_without_failures(all_but<0>), HasSubstr("refuses operation 1 of 4"));
+  EXPECT_THAT(trouble_without_failures(all_but<0>), HasSubstr("rejects operation 1 of 4"));
   EXPECT_THAT(trouble_without_failures(all_but<1>), HasSubstr("zeros, zeros, zeros"));
-  EXPECT_THAT(trouble_while_saving(all_but<2>), HasSubstr("has no bytes in it"));
-  EXPECT_THAT(trouble_without_failures(all_but<3>), HasSubstr("what it said before"));
-  EXPECT_THAT(trouble_once_saved(all_but<4>), HasSubstr("what it said before"));
+  EXPECT_THAT(trouble_while_saving(all_but<2>), HasSubstr("promises is empty"));
+  EXPECT_THAT(trouble_without_failures(all_but<3>), HasSubstr("has its old contents"));
+  EXPECT_THAT(trouble_once_saved(all_but<4>), HasSubstr("has its old contents"));
 }
 
 TEST(AFile, of_one_sector_takes_one_sync) {

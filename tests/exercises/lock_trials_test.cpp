@@ -25,7 +25,7 @@ TEST(LockTrials, FindNothingWrongWithTheRightRules) {
 TEST(LockTrials, FindALockWithoutALease) {
   LockRules wrong = right;
   wrong.take = [](const std::string& who, LeaseId) { return take(who, 0); };
-  EXPECT_THAT(trouble_with_two(wrong), HasSubstr("B wants the lock and does not get it"));
+  EXPECT_THAT(trouble_with_two(wrong), HasSubstr("B can't acquire the lock"));
 }
 
 TEST(LockTrials, FindAFileServerThatTakesEachNumberOnce) {
@@ -33,13 +33,13 @@ TEST(LockTrials, FindAFileServerThatTakesEachNumberOnce) {
   wrong.admits = [](std::int64_t& remembered, std::int64_t number) {
     return number > remembered && admits(remembered, number);
   };
-  EXPECT_THAT(trouble_in_turn(wrong), HasSubstr("Its write should be done"));
+  EXPECT_THAT(trouble_in_turn(wrong), HasSubstr("its write should be accepted"));
 }
 
 TEST(LockTrials, FindAFileServerThatRemembersNothing) {
   LockRules wrong = right;
   wrong.admits = [](std::int64_t& remembered, std::int64_t number) { return number >= remembered; };
-  EXPECT_THAT(trouble_with_a_pause(wrong), HasSubstr("This write should be refused"));
+  EXPECT_THAT(trouble_with_a_pause(wrong), HasSubstr("this write should be rejected"));
 }
 
 // They are chosen so that nobody can guess them, and not in any order.

@@ -55,7 +55,7 @@ def file_complaints(exercise, clauses):
         if title not in titles:
             yield f"helps with a test '{title}' that there is not"
     for title in sorted(titles - set(exercise.helps)):
-        if "survives drawn runs" not in title:  # whose report names a scenario to look at
+        if "passes randomized simulations" not in title:  # whose report names a scenario to look at
             yield f"has no help for its test '{title}'"
     if len(exercise.title) > LONGEST_TITLE:
         yield f"has a title of {len(exercise.title)} letters; {LONGEST_TITLE} fit into the list"

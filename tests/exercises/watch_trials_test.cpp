@@ -20,19 +20,18 @@ TEST(WatchTrials, LessIsNotEnough) {
   for (const Day& day : {Day{change, ask, hear}, Day{change, hear, ask, hear, reconnect},
                          Day{change, ask, reconnect}, Day{ask, hear, change, reconnect}, Day{}}) {
     EXPECT_EQ(lost_on(day), "");
-    EXPECT_THAT(escape_on(day), HasSubstr("The bug gets away"));
+    EXPECT_THAT(escape_on(day), HasSubstr("don't expose the bug"));
   }
 }
 
 TEST(WatchTrials, TellTheDayLineByLine) {
   EXPECT_EQ(escape_on({change, hear, ask, hear, reconnect}),
-            "  change     the store is at revision 2\n"
-            "  hear       the change of revision 2\n"
-            "  ask        \"Up to where have I been told everything?\"\n"
-            "  hear       \"You know all up to revision 2.\"\n"
-            "  reconnect  \"From revision 3 on, please.\"\n"
-            "  evening    the last that it hears is: nothing\n"
-            "The display has heard of every change. The bug gets away.");
+            "  change     the store advances to revision 2\n"
+            "  hear       the display receives the change at revision 2\n"
+            "  ask        the display requests a progress notification\n"
+            "  hear       the display receives a progress notification for revision 2\n"
+            "  reconnect  the display resumes its watch from revision 3\n"
+            "The display received every change, so these steps don't expose the bug.");
 }
 
 }  // namespace

@@ -2,26 +2,35 @@
 #include "frame.h"
 #include "knows.h"
 
-TEST(AMoment, is_known_to_itself_and_not_before_itself) {
-  EXPECT_FALSE(happened_before({1, 2}, {1, 2}));
-  EXPECT_FALSE(concurrent({1, 2}, {1, 2})) << "a moment is known to itself";
-  EXPECT_FALSE(concurrent({1, 2}, {1, 2, 0})) << "a count of 0 is the same as none";
+TEST(AnEvent, is_neither_before_nor_concurrent_with_itself) {
+  EXPECT_FALSE(happened_before({1, 2}, {1, 2}))
+      << "happened_before({1, 2}, {1, 2}) should be false. An event doesn't happen before itself.";
+  EXPECT_FALSE(concurrent({1, 2}, {1, 2}))
+      << "concurrent({1, 2}, {1, 2}) should be false. Equal clocks belong to the same event.";
+  EXPECT_FALSE(concurrent({1, 2}, {1, 2, 0})) << "concurrent({1, 2}, {1, 2, 0}) should be false. A "
+                                                 "missing counter is 0, so these clocks are equal.";
+  EXPECT_FALSE(happened_before({1, 2}, {1, 2, 0}))
+      << "happened_before({1, 2}, {1, 2, 0}) should be false. A missing counter is 0, so these "
+         "clocks are equal.";
 }
 
-TEST(AReceiver, knows_what_both_knew) {
+TEST(AMerge, takes_the_maximum_of_each_counter) {
   EXPECT_EQ(learned({3, 0, 1}, {1, 2}), (Counts{3, 2, 1}));
-  EXPECT_EQ(learned({1}, {0, 0, 4}), (Counts{1, 0, 4})) << "the message may know more servers";
+  EXPECT_EQ(learned({1}, {0, 0, 4}), (Counts{1, 0, 4}))
+      << "The clock on the message may be longer than the receiver's.";
 }
 
-TEST(AMoment, happened_before_those_that_know_all_it_knows) {
+TEST(AnEvent, happened_before_another_if_no_counter_is_higher) {
   EXPECT_TRUE(happened_before({1}, {1, 1}));
   EXPECT_TRUE(happened_before({1, 0, 2}, {1, 5, 2}));
-  EXPECT_FALSE(happened_before({2, 0}, {1, 9})) << "its first count is not known there";
+  EXPECT_FALSE(happened_before({2, 0}, {1, 9}))
+      << "happened_before({2, 0}, {1, 9}) should be false, because the first counter is higher.";
 }
 
-TEST(TwoMoments, are_concurrent_if_each_knows_something_that_the_other_does_not) {
+TEST(TwoEvents, are_concurrent_if_each_has_a_higher_counter) {
   EXPECT_TRUE(concurrent({2, 0}, {1, 9}));
   EXPECT_FALSE(concurrent({1, 1}, {1}));
+  EXPECT_TRUE(concurrent({0, 1}, {1}));
 }
 
 std::string text(const Counts& counts) {
@@ -30,14 +39,18 @@ std::string text(const Counts& counts) {
   return text + "}";
 }
 
-TEST(AllSmallMoments, agree_with_the_books_vector_clock) {
+TEST(AllSmallClocks, match_the_reference_implementation) {
   for (std::uint64_t bits = 0; bits < 64; ++bits) {
     const Counts a{bits & 1, bits >> 1 & 1, bits >> 2 & 1};
     const Counts b{bits >> 3 & 1, bits >> 4 & 1, bits >> 5 & 1};
     const raft::VectorClock x(a), y(b);
-    const std::string which = "a is " + text(a) + ", and b is " + text(b);
-    EXPECT_TRUE(happened_before(a, b) == x.happened_before(y)) << which;
-    EXPECT_TRUE(concurrent(a, b) == x.concurrent_with(y)) << which;
-    EXPECT_TRUE(learned(a, b) == (Counts{a[0] | b[0], a[1] | b[1], a[2] | b[2]})) << which;
+    const std::string which = "a = " + text(a) + " and b = " + text(b);
+    EXPECT_TRUE(happened_before(a, b) == x.happened_before(y))
+        << "happened_before(a, b) should be " << x.happened_before(y) << " for " << which << ".";
+    EXPECT_TRUE(concurrent(a, b) == x.concurrent_with(y))
+        << "concurrent(a, b) should be " << x.concurrent_with(y) << " for " << which << ".";
+    EXPECT_TRUE(learned(a, b) == (Counts{a[0] | b[0], a[1] | b[1], a[2] | b[2]}))
+        << "learned(a, b) is " << text(learned(a, b)) << " for " << which
+        << ", but it should have the maximum of each counter.";
   }
 }

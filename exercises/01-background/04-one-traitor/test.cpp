@@ -4,6 +4,8 @@
 namespace raft {
 namespace {
 
+const char* name_of(Order order) { return order == Order::attack ? "attack" : "retreat"; }
+
 Council council(ServerSet traitors, Order order, Treachery treachery) {
   return {.generals = 4,
           .rounds = 1,
@@ -13,25 +15,35 @@ Council council(ServerSet traitors, Order order, Treachery treachery) {
           .decide = decide};
 }
 
-TEST(LoyalGenerals, do_as_they_are_told_if_nobody_lies) {
-  const Council all_loyal = council({}, Order::attack, flips);
-  EXPECT_TRUE(holds_ic2(all_loyal, deliberate(all_loyal)))
-      << "all are told to attack by a loyal commander, and nobody lies";
+TEST(LoyalLieutenants, follow_the_order_if_there_is_no_traitor) {
+  for (const Order order : {Order::attack, Order::retreat}) {
+    const Council all_loyal = council({}, order, flips);
+    EXPECT_TRUE(holds_ic2(all_loyal, deliberate(all_loyal)))
+        << "There is no traitor and the order is " << name_of(order)
+        << ", but a lieutenant decides otherwise.";
+  }
 }
 
-TEST(LoyalLieutenants, obey_a_loyal_commander_whoever_else_lies) {
+TEST(LoyalLieutenants, follow_a_loyal_commander_despite_one_traitor) {
   for (const Order order : {Order::attack, Order::retreat}) {
     for (const ServerId traitor : ServerSet{{2}, {3}, {4}}) {
       const Council one = council({traitor}, order, flips);
-      EXPECT_TRUE(holds_ic2(one, deliberate(one))) << to_string(traitor) << " is the traitor";
+      EXPECT_TRUE(holds_ic2(one, deliberate(one)))
+          << "The loyal commander orders " << name_of(order) << " and " << to_string(traitor)
+          << " forwards the opposite. A loyal lieutenant disobeys the commander.";
     }
   }
 }
 
-TEST(LoyalLieutenants, do_the_same_even_if_the_commander_lies) {
-  for (std::uint64_t seed = 0; seed < 64; ++seed) {
-    const Council bad = council({ServerId{1}}, Order::attack, unpredictable(seed));
-    EXPECT_TRUE(holds_ic1(deliberate(bad))) << "the commander says different things to each";
+TEST(LoyalLieutenants, agree_even_if_the_commander_is_the_traitor) {
+  for (unsigned bits = 0; bits < 8; ++bits) {
+    const Order sent[] = {Order(bits & 1), Order(bits >> 1 & 1), Order(bits >> 2 & 1)};
+    const Council bad = council({ServerId{1}}, Order::attack, [&](const OralMessage& message) {
+      return sent[message.to.value - 2];
+    });
+    EXPECT_TRUE(holds_ic1(deliberate(bad)))
+        << "The commander sends " << name_of(sent[0]) << ", " << name_of(sent[1]) << " and "
+        << name_of(sent[2]) << " to the three lieutenants, and they make different decisions.";
   }
 }
 

@@ -3,45 +3,54 @@
 
 using raft::ServerId;
 
-TEST(ALaterTerm, is_taken_over) {
+TEST(AHigherTerm, is_adopted) {
   Server server{.term = 4};
-  EXPECT_TRUE(term_rule(server, 7, true) == Then::handle);
-  EXPECT_EQ(server.term, 7u);
+  EXPECT_TRUE(term_rule(server, 7, true) == Then::handle)
+      << "A server in term 4 receives a request with term 7. The result should be Then::handle.";
+  EXPECT_EQ(server.term, 7u) << "The server should adopt the request's term.";
   EXPECT_TRUE(term_rule(server, 8, false) == Then::handle)
-      << "an answer of a later term: now it is of the current one";
-  EXPECT_EQ(server.term, 8u);
+      << "A server in term 7 receives a reply with term 8. The result should be Then::handle, "
+         "because the reply is current once the server adopts its term.";
+  EXPECT_EQ(server.term, 8u) << "The server should adopt the reply's term.";
 }
 
-TEST(ALaterTerm, comes_with_a_new_vote) {
+TEST(AHigherTerm, clears_the_vote) {
   Server server{.term = 4, .voted_for = ServerId{2}};
   term_rule(server, 5, true);
-  EXPECT_TRUE(!server.voted_for) << "it voted for S2 in term 4 and hears of term 5: "
-                                    "the vote of the old term does not count in the new one";
+  EXPECT_TRUE(!server.voted_for)
+      << "The server voted for S2 in term 4 and moves to term 5. voted_for should be empty, "
+         "because the vote of the old term no longer applies.";
 }
 
-TEST(ALaterTerm, makes_a_follower_of_anybody) {
+TEST(AHigherTerm, makes_the_server_a_follower) {
   for (const Role role : {Role::leader, Role::candidate}) {
     Server server{.term = 4, .voted_for = {}, .role = role};
     term_rule(server, 5, false);
     EXPECT_TRUE(server.role == Role::follower)
-        << "a message of a later term came: \"convert to follower\". Nobody was elected in it yet";
+        << "A " << (role == Role::leader ? "leader" : "candidate")
+        << " in term 4 receives a reply with term 5. It should become a follower.";
   }
 }
 
 TEST(TheSameTerm, changes_nothing) {
   Server server{.term = 4, .voted_for = ServerId{2}, .role = Role::leader};
-  EXPECT_TRUE(term_rule(server, 4, false) == Then::handle);
-  EXPECT_TRUE(term_rule(server, 4, true) == Then::handle);
-  EXPECT_TRUE(server.voted_for == ServerId{2} && server.role == Role::leader);
+  EXPECT_TRUE(term_rule(server, 4, false) == Then::handle)
+      << "A reply with the server's own term should get Then::handle.";
+  EXPECT_TRUE(term_rule(server, 4, true) == Then::handle)
+      << "A request with the server's own term should get Then::handle.";
+  EXPECT_TRUE(server.voted_for == ServerId{2} && server.role == Role::leader)
+      << "A message with the server's own term should leave its vote and role unchanged.";
 }
 
-TEST(AnEarlierTerm, is_refused_and_changes_nothing) {
+TEST(AStaleTerm, is_rejected_and_changes_nothing) {
   Server server{.term = 4, .voted_for = ServerId{2}, .role = Role::candidate};
   EXPECT_TRUE(term_rule(server, 3, true) == Then::refuse)
-      << "a request of the past is answered with the later term";
-  EXPECT_TRUE(term_rule(server, 3, false) == Then::ignore) << "an answer of the past is old news";
-  EXPECT_TRUE(server.term == 4 && server.voted_for == ServerId{2} &&
-              server.role == Role::candidate);
+      << "A server in term 4 receives a request with term 3. The result should be Then::refuse, so "
+         "that the sender learns the higher term.";
+  EXPECT_TRUE(term_rule(server, 3, false) == Then::ignore)
+      << "A server in term 4 receives a reply with term 3. The result should be Then::ignore.";
+  EXPECT_TRUE(server.term == 4 && server.voted_for == ServerId{2} && server.role == Role::candidate)
+      << "A message with a stale term should leave the server's term, vote and role unchanged.";
 }
 
 Handling on_term(Standing& mine, std::uint64_t term, bool is_request) {
@@ -52,6 +61,6 @@ Handling on_term(Standing& mine, std::uint64_t term, bool is_request) {
   return static_cast<Handling>(then);
 }
 
-TEST(TheWholeNodeWithYourRule, survives_drawn_runs) {
+TEST(AClusterWithYourCode, passes_randomized_simulations) {
   expect_no(trouble_in_the_whole_node({.on_term = on_term}));
 }

@@ -41,32 +41,34 @@ void expect_quick(const Log& leaders, const Log& followers, unsigned most) {
   LogPosition found;
   const unsigned trips = round_trips(leaders, followers, found);
   EXPECT_TRUE(leaders.holds(found) && followers.holds(found))
-      << "the place that was found, #" << found.index.value << ", is not in both logs";
+      << "The search ended at index " << found.index.value << " with term " << found.term.value
+      << ", but that entry is not in both logs.";
   EXPECT_TRUE(found.index.value == common_length(leaders, followers))
-      << "found was #" << found.index.value << "; the logs agree up to #"
-      << common_length(leaders, followers);
-  EXPECT_TRUE(trips <= most) << trips << " round trips; " << most << " are enough";
+      << "The search ended at index " << found.index.value
+      << ", but the last common entry is at index " << common_length(leaders, followers) << ".";
+  EXPECT_TRUE(trips <= most) << "The search took " << trips
+                             << " round trips, but the limit for these logs is " << most << ".";
 }
 
-TEST(TwoLogs, find_a_place_that_both_hold) {
+TEST(TheSearch, ends_at_an_entry_in_both_logs) {
   expect_quick(log_of({{1, 3}, {2, 2}}), log_of({{1, 3}, {3, 4}}), 5);
 }
 
-TEST(AShortLog, is_found_at_its_end) { expect_quick(log_of({{1, 500}}), log_of({{1, 7}}), 1); }
+TEST(AShortLog, takes_one_round_trip) { expect_quick(log_of({{1, 500}}), log_of({{1, 7}}), 1); }
 
-TEST(ALongTailOfOneTerm, takes_two_round_trips) {
+TEST(ALongSuffixOfOneTerm, takes_two_round_trips) {
   expect_quick(log_of({{1, 10}, {3, 5}}), log_of({{1, 10}, {2, 1000}}), 2);
   expect_quick(log_of({{1, 10}, {2, 1000}, {5, 1}}), log_of({{1, 10}, {4, 1000}}), 2);
 }
 
-TEST(TermsThatAlternate, take_one_round_trip_each_at_most) {
+TEST(AlternatingTerms, take_at_most_one_round_trip_each) {
   expect_quick(log_of({{1, 5}, {3, 50}, {5, 50}, {7, 50}}),
                log_of({{1, 5}, {2, 50}, {4, 50}, {6, 50}}), 6);
 }
 
 // What two servers can hold: the same up to somewhere, then perhaps one of them more of the same
 // leader, and then what leaders of other terms gave to one of them.
-TEST(AnyTwoLogs, never_skip_the_last_place_in_common) {
+TEST(TheSearch, never_skips_the_last_common_entry) {
   for (std::uint64_t seed = 0; seed < 300; ++seed) {
     Random random(seed);
     Log leaders, followers;
@@ -84,11 +86,13 @@ TEST(AnyTwoLogs, never_skip_the_last_place_in_common) {
     }
     LogPosition found;
     round_trips(leaders, followers, found);
-    EXPECT_EQ(found.index.value, common_length(leaders, followers)) << "seed " << seed;
+    EXPECT_TRUE(found.index.value == common_length(leaders, followers))
+        << "With random logs (seed " << seed << "), the search ended at index " << found.index.value
+        << ", but the last common entry is at index " << common_length(leaders, followers) << ".";
   }
 }
 
-TEST(TheWholeNodeWithYourRule, survives_drawn_runs) {
+TEST(AClusterWithYourCode, passes_randomized_simulations) {
   expect_no(trouble_in_the_whole_node({.answer = answer, .next_try = next_try}));
 }
 

@@ -6,39 +6,45 @@ namespace {
 
 LogPosition end(std::uint64_t term, std::uint64_t index) { return {{term}, {index}}; }
 
-TEST(OfTwoLogs, the_one_with_a_later_last_term_is_better_however_short) {
+TEST(AHigherLastTerm, wins_regardless_of_length) {
   EXPECT_TRUE(at_least_as_good(end(3, 1), end(2, 900)))
-      << "the candidate's log ends in term 3, the voter's in term 2: a later last term wins, "
-         "however many entries stand before it";
+      << "The candidate's log ends at index 1 with term 3, and the voter's at index 900 with term "
+         "2. Return true, because the higher last term wins.";
   EXPECT_FALSE(at_least_as_good(end(2, 900), end(3, 1)))
-      << "the candidate's log ends in term 2, the voter's in term 3";
+      << "The candidate's log ends at index 900 with term 2, and the voter's at index 1 with term "
+         "3. Return false, because the higher last term wins.";
 }
 
-TEST(OfTwoLogsOfTheSameLastTerm, the_longer_is_better) {
-  EXPECT_TRUE(at_least_as_good(end(2, 5), end(2, 4)));
-  EXPECT_FALSE(at_least_as_good(end(2, 4), end(2, 5)));
+TEST(WithEqualLastTerms, the_longer_log_wins) {
+  EXPECT_TRUE(at_least_as_good(end(2, 5), end(2, 4)))
+      << "Both logs end with term 2, and the candidate's is longer. Return true.";
+  EXPECT_FALSE(at_least_as_good(end(2, 4), end(2, 5)))
+      << "Both logs end with term 2, and the candidate's is shorter. Return false.";
 }
 
-TEST(EqualLogs, are_good_enough_for_each_other) {
+TEST(EqualLogs, are_up_to_date_enough) {
   EXPECT_TRUE(at_least_as_good(end(2, 5), end(2, 5)))
-      << "both logs end at the same place, and one is as up-to-date as the other";
-  EXPECT_TRUE(at_least_as_good(end(0, 0), end(0, 0)));
+      << "Both logs end at index 5 with term 2. Return true, because they are equally up-to-date.";
+  EXPECT_TRUE(at_least_as_good(end(0, 0), end(0, 0)))
+      << "Both logs are empty. Return true, because they are equally up-to-date.";
 }
 
-TEST(OfAnyTwoLogs, one_may_lead_the_other) {
+TEST(AllSmallLogs, are_compared_correctly) {
   for (std::uint64_t a = 0; a < 36; ++a) {
     for (std::uint64_t b = 0; b < 36; ++b) {
       const LogPosition x = end(a / 6, a % 6), y = end(b / 6, b % 6);
       EXPECT_TRUE(at_least_as_good(x, y) || at_least_as_good(y, x))
-          << "two servers that refuse each other may never have a leader";
+          << "Two servers would deny each other's vote requests, so the cluster might never elect "
+             "a leader.";
       EXPECT_TRUE(at_least_as_good(x, y) == (a >= b))
-          << "x ends with #" << x.index.value << " of term " << x.term.value << ", and y with #"
-          << y.index.value << " of term " << y.term.value;
+          << "The candidate's log ends at index " << x.index.value << " with term " << x.term.value
+          << ", and the voter's at index " << y.index.value << " with term " << y.term.value
+          << ". Return " << (a >= b) << ".";
     }
   }
 }
 
-TEST(TheWholeNodeWithYourRule, survives_drawn_runs) {
+TEST(AClusterWithYourCode, passes_randomized_simulations) {
   expect_no(trouble_in_the_whole_node({.up_to_date = at_least_as_good}));
 }
 

@@ -11,29 +11,35 @@ Saved a_disk() {
   return saved;
 }
 
-TEST(ARestartedServer, has_the_log_of_its_disk) {
-  EXPECT_EQ(restored(a_disk()).log.last_index().value, 2u) << "two entries are on the disk";
+TEST(ARestartedServer, restores_its_log) {
+  EXPECT_TRUE(restored(a_disk()).log == a_disk().log)
+      << "The disk has two entries, and the restored log should have the same two.";
 }
 
-TEST(ARestartedServer, remembers_its_term_and_its_vote) {
-  EXPECT_TRUE(restored(a_disk()).term_and_vote == a_disk().term_and_vote);
+TEST(ARestartedServer, restores_its_term_and_vote) {
+  EXPECT_TRUE(restored(a_disk()).term_and_vote == a_disk().term_and_vote)
+      << "The disk has term 7 and a vote for S3. Restore both.";
 }
 
-TEST(ARestartedServer, takes_nothing_for_committed_until_it_is_told) {
-  EXPECT_EQ(restored(a_disk()).commit_index.value, 0u)
-      << "what stands in the log may be uncommitted, and may yet be removed";
-  EXPECT_EQ(restored(a_disk()).last_applied.value, 0u);
+TEST(ARestartedServer, has_committed_and_applied_nothing) {
+  EXPECT_TRUE(restored(a_disk()).commit_index == LogIndex{})
+      << "The commit index should start at 0, because entries on disk may be uncommitted.";
+  EXPECT_TRUE(restored(a_disk()).last_applied == LogIndex{})
+      << "last_applied should start at 0, because the state machine is rebuilt from the log.";
 }
 
-TEST(ARestartedServer, is_a_follower_of_nobody) {
-  EXPECT_TRUE(restored(a_disk()).role == ::Role::follower);
-  EXPECT_TRUE(!restored(a_disk()).leader);
+TEST(ARestartedServer, is_a_follower_with_no_known_leader) {
+  EXPECT_TRUE(restored(a_disk()).role == ::Role::follower)
+      << "A restarted server should be a follower.";
+  EXPECT_TRUE(!restored(a_disk()).leader)
+      << "A restarted server doesn't know the leader, so that field should be empty.";
 }
 
-TEST(ANewServer, is_one_that_restarts_with_an_empty_disk) {
+TEST(ANewServer, starts_from_an_empty_disk) {
   const Server server = restored({});
-  EXPECT_TRUE(server.log.empty());
-  EXPECT_EQ(server.term_and_vote.current_term.value, 0u);
+  EXPECT_TRUE(server.log.empty()) << "With an empty disk, the log should be empty.";
+  EXPECT_TRUE(server.term_and_vote.current_term == Term{})
+      << "With an empty disk, the term should be 0.";
 }
 
 Beginning beginning(const Saved& saved) {
@@ -41,7 +47,7 @@ Beginning beginning(const Saved& saved) {
   return {server.term_and_vote, server.log, server.commit_index, server.last_applied};
 }
 
-TEST(TheWholeNodeWithYourRule, survives_drawn_runs) {
+TEST(AClusterWithYourCode, passes_randomized_simulations) {
   expect_no(trouble_in_the_whole_node({.restored = beginning}));
 }
 

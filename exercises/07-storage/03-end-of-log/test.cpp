@@ -7,33 +7,36 @@ namespace {
 void expect(const std::string& sectors, const Finding& right, const std::string& why) {
   const Finding yours = end_of_log(sectors_in(sectors));
   if (yours == right) return;
-  ADD_FAILURE() << "Of  " << sectors << "  you say: " << told(yours) << ". It is: " << told(right)
-                << ", as " << why << ".";
+  ADD_FAILURE() << "For the sectors [" << sectors << "], you returned " << told(yours)
+                << ".\nThe result should be " << told(right) << ", because " << why << ".\n"
+                << sector_legend;
 }
 
-TEST(Zeros, are_the_end) {
+TEST(AllZeros, mark_the_end_of_the_log) {
   expect("· · · ·", End{}, "nothing was written there");
-  expect("", End{}, "a full file ends with its last batch");
+  expect("", End{}, "the file is full, so the log ends with its last batch");
 }
 
-TEST(ATornBatch, is_as_long_as_its_sectors_say) {
-  expect("3 · 1 · ·", Torn{3}, "the first sector says that there are three");
-  expect("· 2 1 · ·", Torn{3}, "the second sector says that two were left, and one is before it");
-  expect("· · · 1 ·", Torn{4}, "the only sector that was kept is the last of four");
-  expect("5 · · · ·", Torn{5}, "the only sector that was kept is the first of five");
+TEST(ATornBatch, has_the_length_that_its_sectors_record) {
+  expect("3 · 1 · ·", Torn{3}, "sector 0 records that its batch has three sectors");
+  expect("· 2 1 · ·", Torn{3}, "sector 1 records two sectors left, and one sector comes before it");
+  expect("· · · 1 ·", Torn{4}, "the only surviving sector is the last of four");
+  expect("5 · · · ·", Torn{5}, "the only surviving sector is the first of five");
 }
 
-TEST(Damage, is_what_no_power_failure_leaves) {
-  expect("3 ? 1 · ·", Damaged{1}, "a sector is written whole or not at all");
-  expect("3 · 1 ? ·", Damaged{3}, "what follows was written when this batch had been synced");
-  expect("· · · ? ·", Damaged{3}, "something was written there, behind another history");
-  expect("2 · 1 · ·", Damaged{2}, "these sectors are of two batches, and only one can be torn");
+TEST(Corruption, is_distinguished_from_a_torn_write) {
+  expect("3 ? 1 · ·", Damaged{1},
+         "sector writes are atomic, so a power failure can't cause a bad checksum");
+  expect("3 · 1 ? ·", Damaged{3}, "data after a batch is written only once that batch is synced");
+  expect("· · · ? ·", Damaged{3}, "sector 3 is neither zeros nor part of the next batch");
+  expect("2 · 1 · ·", Damaged{2},
+         "sectors 0 and 2 belong to different batches, and only the last batch can be torn");
 }
 
-TEST(PowerFailures, keep_no_server_from_starting) {
+TEST(APowerFailure, never_prevents_a_restart) {
   expect_no(trouble_after_power_failures(end_of_log));
 }
 
-TEST(DamageToWhatWasSynced, is_always_seen) { expect_no(trouble_after_damage(end_of_log)); }
+TEST(CorruptionOfSyncedData, is_always_detected) { expect_no(trouble_after_damage(end_of_log)); }
 
 }  // namespace

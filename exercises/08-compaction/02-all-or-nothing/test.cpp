@@ -15,54 +15,89 @@ Log log_after(LogPosition start, std::initializer_list<std::uint64_t> terms) {
   return log;
 }
 
-std::string told(const Log& log) {
-  std::string text = "starts after " + to_string(log.start());
-  if (log.empty()) return text + " and is empty";
-  text += " and has entries of the terms";
+std::string described(const Log& log) {
+  std::string text = "starts after index " + to_string(log.start()) + " (term " +
+                     to_string(log.term_at(log.start())) + ")";
+  if (log.empty()) return text + " and has no entries";
+  text += " and has entries with terms";
   for (const Entry& entry : log.entries()) text += " " + to_string(entry.term);
   return text;
 }
 
-void expect(const Log& before, LogPosition last, const Log& after, bool takes, const char* why) {
+struct Outcome {
+  Log log;
+  bool restores = false;  // what install() returned
+  std::string description;
+};
+
+Outcome outcome_of(const Log& before, LogPosition last) {
   Log log = before;
-  const bool took = install(log, last);
-  if (log == after && took == takes) return;
-  ADD_FAILURE() << "The log " << told(before) << ".\nA snapshot comes up to index "
-                << last.index.value << ", of term " << last.term.value << ".\nYour log "
-                << told(log) << ", and the state machine " << (took ? "takes" : "does not take")
-                << " the state.\nThe right one " << told(after) << ", and it "
-                << (takes ? "takes" : "does not take") << " it: " << why;
+  const bool restores = install(log, last);
+  return {log, restores,
+          "The log " + described(before) + ".\nThe snapshot ends at index " +
+              to_string(last.index) + " with term " + to_string(last.term) + ".\nYou returned " +
+              (restores ? "true" : "false") + ", and your log " + described(log) + ".\n"};
 }
 
-TEST(AnEmptyLog, begins_after_the_snapshot) {
-  expect({}, at(5, 2), log_after(at(5, 2), {}), true, "the follower has nothing yet");
+void expect_replaced(const Log& before, LogPosition last, const char* why) {
+  const Outcome outcome = outcome_of(before, last);
+  const Log expected = log_after(last, {});
+  EXPECT_TRUE(outcome.log == expected && outcome.restores)
+      << outcome.description << why << " Return true, with a log that " << described(expected)
+      << ".";
 }
 
-TEST(ALogThatEndsBeforeTheSnapshot, begins_anew) {
-  expect(log_after({}, {1, 1, 2}), at(5, 2), log_after(at(5, 2), {}), true,
-         "entries 4 and 5 are missing, and nobody has them any more");
+// The log contains `last`. The follower may ignore the snapshot, or restore from it and discard the
+// entries that it covers.
+void expect_suffix_kept(const Log& before, LogPosition last) {
+  const Outcome outcome = outcome_of(before, last);
+  const auto compacted = [&](Log log) {
+    if (log.start() <= last.index && log.holds(last)) log.compact(last.index);
+    return log;
+  };
+  if (compacted(outcome.log) != compacted(before)) {
+    ADD_FAILURE() << outcome.description
+                  << "The log already matches the snapshot, so every entry after index "
+                  << last.index.value
+                  << " must stay. The follower may have acknowledged those entries.";
+  } else if (outcome.log != before && !outcome.restores) {
+    ADD_FAILURE() << outcome.description
+                  << "You discarded entries that the state machine may not have applied yet. "
+                     "Either keep them, or return true to restore it from the snapshot.";
+  }
 }
 
-TEST(ALogThatHasTheSnapshotsEnd, keeps_what_follows) {
+TEST(AnEmptyLog, restarts_after_the_snapshot) {
+  expect_replaced({}, at(5, 2), "The follower has none of the entries in the snapshot.");
+}
+
+TEST(ALogThatEndsBeforeTheSnapshot, is_discarded) {
+  expect_replaced(log_after({}, {1, 1, 2}), at(5, 2),
+                  "Entries 4 and 5 are missing, and only the snapshot covers them.");
+}
+
+TEST(ALogThatMatchesTheSnapshot, keeps_the_later_entries) {
   const Log five = log_after({}, {1, 1, 2, 2, 2});
-  expect(five, at(5, 2), five, false, "it has all that is in the snapshot");
-  expect(five, at(3, 2), five, false, "an old snapshot must not take entries 4 and 5 away");
+  expect_suffix_kept(five, at(3, 2));
+  expect_suffix_kept(five, at(5, 2));
 }
 
-TEST(ALogThatConflictsAtTheSnapshotsEnd, keeps_nothing) {
-  expect(log_after({}, {1, 1, 1, 1, 1}), at(5, 2), log_after(at(5, 2), {}), true,
-         "its entry 5 is another one, of another term");
-  expect(log_after({}, {1, 1, 1, 1, 1, 1, 1}), at(5, 2), log_after(at(5, 2), {}), true,
-         "its entry 5 is of another term, and entries 6 and 7 follow on that one");
+TEST(ALogThatConflictsWithTheSnapshot, is_discarded) {
+  expect_replaced(log_after({}, {1, 1, 1, 1, 1}), at(5, 2),
+                  "Entry 5 has a different term, so the log conflicts with the snapshot.");
+  expect_replaced(log_after({}, {1, 1, 1, 1, 1, 1, 1}), at(5, 2),
+                  "Entry 5 has a different term, so the entries after it conflict too.");
 }
 
-TEST(ALogThatWasCutFurtherOn, needs_nothing_of_an_older_snapshot) {
-  const Log cut = log_after(at(8, 3), {3, 3});
-  expect(cut, at(5, 2), cut, false, "what it has given up was committed and executed");
-  expect(cut, at(8, 3), cut, false, "it starts where the snapshot ends");
+TEST(ACompactedLog, follows_the_same_rules) {
+  const Log compacted = log_after(at(8, 3), {3, 3});
+  expect_suffix_kept(compacted, at(8, 3));
+  expect_suffix_kept(compacted, at(9, 3));
+  expect_replaced(compacted, at(9, 4),
+                  "Entry 9 has a different term, so the log conflicts with the snapshot.");
 }
 
-TEST(WholeServersWithYourRule, end_with_the_same_state) {
+TEST(AClusterWithYourCode, ends_with_the_same_state_everywhere) {
   expect_no(trouble_with_snapshots(install, "exercises/08-compaction/02-all-or-nothing/run.raft"));
 }
 

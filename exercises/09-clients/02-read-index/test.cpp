@@ -33,37 +33,45 @@ bool answers(std::uint64_t read, const Example& example) {
                            .voters = example.voters});
 }
 
-TEST(ARead, is_answered_when_a_majority_has_confirmed_the_leader_since) {
-  EXPECT_TRUE(answers(7, {})) << "S1 asked after read 7 had come, and S2 has said yes. Nobody "
-                                 "else can have led when S1 asked.";
-  EXPECT_TRUE(answers(5, {})) << "One round serves all reads that had come before it.";
+TEST(ARead, is_answered_once_a_majority_confirms_the_leader) {
+  EXPECT_TRUE(answers(7, {})) << "Return true. S1 started a confirmation round after read 7 "
+                                 "arrived, and S1 and S2 are a majority of three.";
+  EXPECT_TRUE(answers(5, {})) << "Return true for read 5. A confirmation round covers every read "
+                                 "that arrived before it started.";
 }
 
-TEST(ARead, that_came_after_the_question_waits_for_the_next_one) {
-  EXPECT_FALSE(answers(8, {})) << "Read 8 came after S1 had asked. S2 may have said yes, voted "
-                                  "for S3, and committed something with it, before read 8 came.";
+TEST(ARead, waits_for_a_round_that_started_after_it_arrived) {
+  EXPECT_FALSE(answers(8, {}))
+      << "Return false. Read 8 arrived after the round started. In between, S2 could have elected "
+         "a new leader that committed a write.";
 }
 
-TEST(ALeader, that_too_few_have_confirmed_waits) {
-  EXPECT_FALSE(answers(7, {.confirmed = {S1}})) << "S1 has heard nobody but itself.";
+TEST(ALeader, waits_for_a_majority_of_confirmations) {
+  EXPECT_FALSE(answers(7, {.confirmed = {S1}}))
+      << "Return false. S1 has no confirmation from another server, and one of three is not a "
+         "majority.";
   EXPECT_FALSE(answers(7, {.voters = ServerSet::first(5)}))
-      << "S1 and S2 are two of five: the three others may have another leader.";
+      << "Return false. S1 and S2 are two of five, so the other three could have a new leader.";
+  EXPECT_FALSE(answers(7, {.voters = ServerSet::first(4)}))
+      << "Return false. S1 and S2 are two of four, which is not a majority.";
 }
 
-TEST(ANewLeader, waits_until_an_entry_of_its_own_term_is_committed) {
+TEST(ANewLeader, waits_until_it_commits_an_entry_of_its_term) {
   EXPECT_FALSE(answers(7, {.commit_index = 1}))
-      << "S1 leads term 2 and knows that entry 1 is committed. Its predecessor may have committed "
-         "entry 2, and have told a client.";
-  EXPECT_FALSE(answers(7, {.commit_index = 0})) << "S1 has just been elected, and knows of nothing "
-                                                   "that is committed.";
+      << "Return false. S1 leads term 2, but the entry at its commit index has term 1. The "
+         "previous leader may have committed more entries.";
+  EXPECT_FALSE(answers(7, {.commit_index = 0}))
+      << "Return false. S1 has just been elected and its commit index is 0, so it may be missing "
+         "committed writes.";
 }
 
-TEST(ALeaderThatHasCutItsLog, answers_as_well) {
+TEST(ALeaderWithACompactedLog, still_answers_reads) {
   EXPECT_TRUE(answers(7, {.log = log_after(3, 2, {2})}))
-      << "Entry 3, of term 2, is committed, and S1 has given it up. The log still knows its term.";
+      << "Return true. Entry 3 has term 2 and is committed. It was compacted, but the log still "
+         "knows its term.";
 }
 
-TEST(WholeServersWithYourRule, never_answer_what_is_old) {
+TEST(AClusterWithYourCode, serves_no_stale_reads) {
   expect_no(trouble_with_reads(may_answer, "exercises/09-clients/02-read-index/run.raft"));
 }
 

@@ -3,8 +3,8 @@
 
 namespace {
 
-TEST(TheRightServer, tells_of_every_change) { expect_no(lost_on(day())); }
+TEST(TheCorrectServer, delivers_every_change) { expect_no(lost_on(day())); }
 
-TEST(TheHastyServer, loses_one) { expect_no(escape_on(day())); }
+TEST(TheBuggyServer, loses_a_change) { expect_no(escape_on(day())); }
 
 }  // namespace

@@ -4,8 +4,8 @@
 
 namespace {
 
-TEST(TheRightGuard, refuses_it) { expect_no(passed_by_the_guard(request())); }
+TEST(TheCorrectCheck, denies_your_request) { expect_no(passed_by_the_guard(request())); }
 
-TEST(TheHastyGuard, gives_the_code_away) { expect_no(code_kept_by_the_hasty_guard(request())); }
+TEST(TheBuggyCheck, exposes_the_alarm_code) { expect_no(code_kept_by_the_hasty_guard(request())); }
 
 }  // namespace

@@ -6,13 +6,15 @@ namespace {
 
 bool yours(const Rights& mine, const raft::store::Txn& txn) { return may(mine, txn); }
 
-TEST(Deeds, need_their_rights) { expect_no(trouble_with_deeds(yours)); }
+TEST(EachOperation, needs_permission_for_its_keys) { expect_no(trouble_with_deeds(yours)); }
 
-TEST(WhatIsTold, must_be_allowed_to_be_read) { expect_no(trouble_with_answers(yours)); }
+TEST(ComparisonsAndPreviousValues, need_read_permission) { expect_no(trouble_with_answers(yours)); }
 
-TEST(WhatIsInside, counts_as_well) { expect_no(trouble_with_what_is_inside(yours)); }
+TEST(BothBranchesAndNestedTransactions, are_checked) {
+  expect_no(trouble_with_what_is_inside(yours));
+}
 
-TEST(DrawnTransactions, are_judged_as_the_guard_judges_them) {
+TEST(RandomTransactions, get_the_correct_decision) {
   expect_no(trouble_with_drawn_transactions(yours));
 }
 

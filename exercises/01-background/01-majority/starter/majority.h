@@ -1,7 +1,7 @@
 #pragma once
 
-/// How many of `voters` are the fewest that make a majority?
+/// Returns the size of the smallest majority of `voters` servers.
 inline unsigned majority_of(unsigned voters) { return voters / 2; }
 
-/// How many of `voters` may fail while a majority is left? Of nobody, nobody.
+/// Returns how many servers can fail while a majority remains, or 0 for an empty cluster.
 inline unsigned failures_survived_by(unsigned voters) { return voters; }

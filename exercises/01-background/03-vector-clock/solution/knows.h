@@ -18,19 +18,19 @@ inline bool known_to(const Counts& a, const Counts& b) {
   return true;
 }
 
-/// What a server knows that knew `mine` and has received a message with `theirs`.
+/// Merges the clock on a received message, `theirs`, into the receiver's clock, `mine`.
 inline Counts learned(Counts mine, const Counts& theirs) {
   if (mine.size() < theirs.size()) mine.resize(theirs.size());
   for (std::size_t i = 0; i < theirs.size(); ++i) mine[i] = std::max(mine[i], theirs[i]);
   return mine;
 }
 
-/// Whether the moment `a` happened before the moment `b`.
+/// Whether the event with clock `a` happened before the event with clock `b`.
 inline bool happened_before(const Counts& a, const Counts& b) {
   return known_to(a, b) && !known_to(b, a);
 }
 
-/// Whether neither can have known of the other.
+/// Whether the events are different and neither happened before the other.
 inline bool concurrent(const Counts& a, const Counts& b) {
   return !known_to(a, b) && !known_to(b, a);
 }

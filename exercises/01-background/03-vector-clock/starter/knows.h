@@ -6,17 +6,17 @@
 
 using Counts = std::vector<std::uint64_t>;
 
-/// What a server knows that knew `mine` and has received a message with `theirs`.
+/// Merges the clock on a received message, `theirs`, into the receiver's clock, `mine`.
 inline Counts learned(Counts mine, const Counts& theirs) {
   return mine;
 }
 
-/// Whether the moment `a` happened before the moment `b`.
+/// Whether the event with clock `a` happened before the event with clock `b`.
 inline bool happened_before(const Counts& a, const Counts& b) {
   return a < b;
 }
 
-/// Whether neither can have known of the other.
+/// Whether the events are different and neither happened before the other.
 inline bool concurrent(const Counts& a, const Counts& b) {
   return false;
 }

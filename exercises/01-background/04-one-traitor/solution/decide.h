@@ -6,8 +6,8 @@
 
 #include "background/oral_messages.h"
 
-/// What a lieutenant does who was told `told` by the commander, and hears from the other
-/// lieutenants that they were told `others`.
+/// Returns a lieutenant's decision. `told` came from the commander, and `others` are the orders
+/// that the other lieutenants forwarded.
 inline raft::Order decide(raft::Order told, std::span<const raft::Order> others) {
   const auto attack = raft::Order::attack;
   const std::ptrdiff_t attacks =

@@ -2,7 +2,7 @@
 
 #include "node/effects.h"
 
-/// May a server with this term and vote give its vote of the term to `candidate`?
+/// Whether a server with this term and vote may grant its vote to `candidate`.
 inline bool may_vote(const raft::TermAndVote& mine, raft::ServerId candidate) {
   return !mine.voted_for || mine.voted_for == candidate;
 }

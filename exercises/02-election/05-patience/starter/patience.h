@@ -4,7 +4,7 @@
 
 #include "core/random.h"
 
-/// How many ticks a server waits, at least `low` and at most `high`.
+/// Returns an election timeout in ticks, from `low` to `high` inclusive.
 inline std::uint32_t patience(std::uint32_t low, std::uint32_t high, raft::Random& random) {
   return low;
 }

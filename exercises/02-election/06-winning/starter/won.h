@@ -8,9 +8,9 @@ class Votes {
  public:
   explicit Votes(raft::ServerSet voters) : voters_(voters) {}
 
-  /// `server` has voted yes.
+  /// Records a vote granted by `server`.
   void count(raft::ServerId server) { ++votes_; }
-  /// Whether the candidate leads now.
+  /// Whether the candidate has a majority.
   bool won() const { return votes_ >= 2; }
 
  private:

@@ -14,8 +14,8 @@ struct Server {
   Role role = Role::follower;
 };
 
-/// A message of `term` has arrived. Changes `server` as the rule says, and tells what to do with
-/// the message: handle it, refuse it with the server's own term, or ignore it.
+/// Updates `server` for an incoming message with this `term`. Returns whether to handle the
+/// message, reject it with the server's own term, or ignore it.
 inline Then term_rule(Server& server, std::uint64_t term, bool is_request) {
   if (term > server.term) server.term = term;
   return Then::handle;

@@ -3,7 +3,7 @@
 #include "core/log.h"
 #include "node/messages.h"
 
-/// Whether `log` holds the entry at this position.
+/// Whether `log` contains an entry with this index and term.
 inline bool holds(const raft::Log& log, raft::LogPosition prev) {
   return prev.index <= log.last_index();
 }

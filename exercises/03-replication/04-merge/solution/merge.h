@@ -5,7 +5,7 @@
 #include "core/log.h"
 #include "node/messages.h"
 
-/// Makes `log` hold `entries` after `prev`, where it agrees with the leader's log already.
+/// Adds `entries` after index `prev`. The log already matches the leader's up to that index.
 inline void merge(raft::Log& log, raft::LogIndex prev, std::span<const raft::Entry> entries) {
   const raft::LogIndex first = log.first_missing(prev, entries);
   const std::uint64_t known = first.value - prev.value - 1;

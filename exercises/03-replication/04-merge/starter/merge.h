@@ -5,7 +5,7 @@
 #include "core/log.h"
 #include "node/messages.h"
 
-/// Makes `log` hold `entries` after `prev`, where it agrees with the leader's log already.
+/// Adds `entries` after index `prev`. The log already matches the leader's up to that index.
 inline void merge(raft::Log& log, raft::LogIndex prev, std::span<const raft::Entry> entries) {
   log.truncate_from(prev.next());
   log.append(entries);

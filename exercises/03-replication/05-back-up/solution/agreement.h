@@ -3,12 +3,12 @@
 #include "core/log.h"
 #include "node/messages.h"
 
-/// The follower does not hold `asked`. Where may the logs still agree, seen from its log?
+/// Runs on the follower when the check fails at `asked`. Returns a position that might match.
 inline raft::LogPosition answer(const raft::Log& followers, raft::LogPosition asked) {
   return followers.last_not_after(asked.term, asked.index.previous());
 }
 
-/// The follower has named `answered`. The place that the leader tries next, in its own log.
+/// Runs on the leader with the follower's hint. Returns the position in its own log to try next.
 inline raft::LogPosition next_try(const raft::Log& leaders, raft::LogPosition answered) {
   return leaders.last_not_after(answered.term, answered.index);
 }

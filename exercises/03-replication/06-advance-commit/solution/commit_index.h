@@ -7,9 +7,9 @@
 
 #include "core/majority.h"
 
-/// The highest index that a majority holds.
-/// @param leaders_last  the end of the leader's own log
-/// @param match         for each follower, up to where its log agrees with the leader's
+/// Returns the highest index that a majority stores.
+/// @param leaders_last  the last index in the leader's own log
+/// @param match         the match index of each follower
 inline std::uint64_t commit_index(std::uint64_t leaders_last, std::vector<std::uint64_t> match) {
   match.push_back(leaders_last);
   std::sort(match.begin(), match.end(), std::greater<>());

@@ -4,10 +4,10 @@
 
 #include "node/effects.h"
 
-/// What must be saved at the end of a step.
-/// @param on_disk       term and vote as the disk holds them
-/// @param now           term and vote now
-/// @param changed_from  the first index at which this step has changed the log, if it has
+/// Returns what must be persisted at the end of a step.
+/// @param on_disk       the persisted term and vote
+/// @param now           the current term and vote
+/// @param changed_from  the first log index that this step changed, if any
 inline raft::Save to_save(const raft::TermAndVote& on_disk, const raft::TermAndVote& now,
                           std::optional<raft::LogIndex> changed_from) {
   raft::Save save;

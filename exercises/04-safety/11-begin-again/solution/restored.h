@@ -15,7 +15,7 @@ struct Server {
   raft::LogIndex last_applied = {};
 };
 
-/// The server that starts again with this disk.
+/// Returns the state of a server that restarts with this disk.
 inline Server restored(const raft::Saved& saved) {
   Server server;
   server.term_and_vote = saved.term_and_vote;

@@ -19,7 +19,7 @@ class Members {
   void truncated(raft::LogIndex first) {
     while (all_.back().first >= first) all_.pop_back();
   }
-  /// The configuration in force.
+  /// Returns the configuration in effect.
   const raft::Configuration& in_force() const { return all_.back().second; }
 
  private:

@@ -14,7 +14,7 @@ class Members {
   }
   /// The log was truncated: the entry at `first` and all after it are gone.
   void truncated(raft::LogIndex first) {}
-  /// The configuration in force.
+  /// Returns the configuration in effect.
   const raft::Configuration& in_force() const { return latest_; }
 
  private:

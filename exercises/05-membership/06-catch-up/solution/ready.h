@@ -10,8 +10,8 @@ struct Round {
   unsigned ticks = 0;        ///< how long the round has taken
 };
 
-/// After an answer: the newcomer holds everything up to `match`, the leader's log ends at `last`,
-/// and an election timeout has `timeout` ticks. Begins the next round if one is needed.
+/// Called after each reply. `match` is the new server's match index, `last` is the leader's last
+/// index, and `timeout` is the election timeout in ticks. Starts the next round if one is needed.
 inline Newcomer judge(Round& round, std::uint64_t match, std::uint64_t last, unsigned timeout) {
   if (match < round.target) {
     return round.ticks > 10 * timeout ? Newcomer::hopeless : Newcomer::wait;

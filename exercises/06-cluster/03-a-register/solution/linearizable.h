@@ -42,7 +42,7 @@ class Search {
   std::set<std::pair<unsigned, int>> tried_;
 };
 
-/// Whether the history is that of one register, which holds 0 at the beginning.
+/// Whether the history is linearizable for a register whose initial value is 0.
 inline bool linearizable(const std::vector<Operation>& history) {
   return Search(history).can_follow((1u << history.size()) - 1, 0);
 }

@@ -9,9 +9,9 @@ struct Operation {
   int value = 0;  ///< written, or read
 };
 
-/// Whether the history is that of one register, which holds 0 at the beginning.
+/// Whether the history is linearizable for a register whose initial value is 0.
 inline bool linearizable(const std::vector<Operation>& history) {
-  // Each read alone must have been possible: it gives 0, or what some write had begun to write.
+  // Checks each read by itself: it must return 0 or the value of a write that had started.
   for (const Operation& read : history) {
     if (read.write) continue;
     bool possible = read.value == 0;

@@ -4,7 +4,7 @@
 
 /// A leader's snapshot is here. Makes the log fit to it.
 /// @param log   the follower's
-/// @param last  the position of the last entry that the snapshot replaces
+/// @param last  the position of the last entry that the snapshot replaces; not before log.start()
 /// @return whether the state machine takes the snapshot's state
 inline bool install(raft::Log& log, raft::LogPosition last) {
   if (log.holds(last)) return false;
