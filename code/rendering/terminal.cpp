@@ -360,8 +360,11 @@ class Table {
     std::size_t used = std::max<std::size_t>(2, length_of(gone));
     for (LogIndex i = look.log.last_index(); look.log.contains(i); i = i.previous()) {
       const bool committed = i <= look.commit_index || !trace_.header.terms;
-      const std::string content = shortened(entry_text(look.log[i]), 16);
-      if (used + length_of(content) + 2 > room) return "… " + text;
+      // A configuration is unreadable when it is cut short, so it may take most of the line.
+      const bool is_configuration = look.log[i].kind == EntryKind::configuration;
+      const std::size_t longest = is_configuration ? std::max<std::size_t>(room, 28) - 12 : 16;
+      const std::string content = shortened(entry_text(look.log[i]), longest);
+      if (used + length_of(content) + 2 > room) return legend_.add_omitted() + " " + text;
       used += length_of(content) + 2;
       legend_.add_log_entry(look.log[i], committed);
       const std::string boxed = committed ? "[" + content + "]" : "(" + content + ")";

@@ -47,7 +47,7 @@ void TerminalLegend::add_note(const Note& note) {
   const auto* appended = std::get_if<trace::Appended>(&note.event->what);
   if (appended && appended->entries.size() == 1) add_entry(appended->entries.front());
   if (const auto* changed = std::get_if<trace::MembersChanged>(&note.event->what)) {
-    if (changed->members.joint()) add(Item::joint, "config A and B = joint configuration");
+    if (changed->members.joint()) add(Item::joint, "config OLD and NEW = joint configuration");
     if (!changed->members.learners.empty()) add(Item::learners, "+ precedes the learners");
   }
 
@@ -58,6 +58,7 @@ void TerminalLegend::add_note(const Note& note) {
   if (sign == std::string::npos) return;
   const std::string rest = note.text.substr(sign + 2);
   const std::string number = rest.substr(0, rest.find_first_not_of(digits));
+  if (number == "0") return add(Item::index_zero, "#0 = before the first log entry");
   if (!number.empty()) add(Item::index, "#" + number + " = log index " + number);
 }
 
@@ -89,7 +90,7 @@ void TerminalLegend::add_entry(const Entry& entry) {
   } else {
     add(Item::configuration, term + ":{…} = a configuration of term " + term);
     const auto members = decode_configuration(entry.command);
-    if (members && members->joint()) add(Item::joint_entry, "{new | old} = joint configuration");
+    if (members && members->joint()) add(Item::joint_entry, "{NEW | OLD} = joint configuration");
     if (members && !members->learners.empty()) add(Item::learners, "+ precedes the learners");
   }
 }
@@ -105,6 +106,11 @@ void TerminalLegend::add_log_entry(const Entry& entry, bool committed) {
 
 void TerminalLegend::add_compacted(LogIndex start) {
   add(Item::compacted, up_to(start) + " = compacted up to index " + to_string(start));
+}
+
+std::string TerminalLegend::add_omitted() {
+  add(Item::omitted, "… = earlier entries not shown");
+  return "…";
 }
 
 std::vector<std::string> TerminalLegend::lines(std::size_t width) const {

@@ -29,6 +29,8 @@ class TerminalLegend {
   void add_log_entry(const Entry& entry, bool committed);
   /// Records a log whose entries up to `start` were compacted.
   void add_compacted(LogIndex start);
+  /// Records a log whose first entries do not fit in the line, and returns the mark for them.
+  std::string add_omitted();
 
   /// The legend in lines of at most `width` characters. It is empty if nothing was recorded.
   std::vector<std::string> lines(std::size_t width) const;
@@ -53,9 +55,11 @@ class TerminalLegend {
     joint,
     learners,
     index,
+    index_zero,
     committed,
     uncommitted,
     compacted,
+    omitted,
   };
 
   void add(Item item, std::string text);

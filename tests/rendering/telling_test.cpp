@@ -196,6 +196,17 @@ TEST(terminal, the_legend_explains_entries_and_indexes_with_examples_from_the_ru
   }
 }
 
+TEST(terminal, a_joint_configuration_is_shown_in_full_and_omitted_entries_are_explained) {
+  const Configuration joint{.voters = ServerSet::first(5), .outgoing = ServerSet::first(3)};
+  std::vector<Entry> entries(20, samples::entry(1, "x=1"));
+  entries.push_back({.term = {1}, .kind = EntryKind::configuration, .command = encode(joint)});
+  samples::TraceWriter w({.servers = ServerSet::first(3)});
+  w.event(samples::S1, trace::Appended{LogIndex{1}, entries});
+  const std::string table = terminal(w.take());
+  EXPECT_THAT(table, HasSubstr("(1:x=1)(1:{S1 S2 S3 S4 S5 | S1 S2 S3})\n"));
+  EXPECT_THAT(table, HasSubstr("… = earlier entries not shown"));
+}
+
 Trace request_of_client_2(const std::string& command) {
   samples::TraceWriter w({.servers = ServerSet::first(3)});
   w.event(std::nullopt, trace::Invoked{.client = 2, .operation = 1, .command = command});
