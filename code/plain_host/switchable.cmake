@@ -2,7 +2,7 @@
 # marked "// rule: NAME" under a run-time switch. Skipping such a line equals deleting it, and this
 # way each version is compiled once instead of once for each rule.
 function(make_switchable_plain_raft version directory)
-  set(source ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../plain/${version}/raft.h)
+  cmake_path(SET source NORMALIZE ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../plain/${version}/raft.h)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
   file(READ ${source} text)
 
