@@ -1,7 +1,6 @@
 #include "rendering/terminal_legend.h"
 
 #include <string_view>
-#include <utility>
 #include <variant>
 
 #include "rendering/words.h"
@@ -16,7 +15,7 @@ TerminalLegend::TerminalLegend(const Trace& trace) {
   }
 }
 
-void TerminalLegend::add(Item item, std::string text) { items_.try_emplace(item, std::move(text)); }
+void TerminalLegend::add(Item item, const std::string& text) { items_.try_emplace(item, text); }
 
 std::string TerminalLegend::add_line(const Look& server) {
   const auto line = [this](Item item, const std::string& symbol, const char* meaning) {

@@ -62,7 +62,7 @@ class TerminalLegend {
     omitted,
   };
 
-  void add(Item item, std::string text);
+  void add(Item item, const std::string& text);
   void add_entry(const Entry& entry);
   void add_values(const std::string& text);
 
