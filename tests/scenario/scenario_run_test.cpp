@@ -226,7 +226,7 @@ TEST(ScenarioRun, WhatIsTriedIsDoneIfItCanBe) {
 
 TEST(ScenarioRun, WhatCouldNotBeAskedHasNoAnswer) {
   const std::string text = elected + "propose S1 x=1\ncrash S1\ntry propose S1 y=2\n";
-  EXPECT_THAT(failure(text + "expect accepted\n").message, HasSubstr("nothing has been asked"));
+  EXPECT_THAT(failure(text + "expect accepted\n").message, HasSubstr("no request has been made"));
 }
 
 const std::string double_vote =
