@@ -261,7 +261,8 @@ def diff(exercises, book, word):
         raise Refused(f"finish {exercise.number} first, because the diff would reveal the solution")
     mine = text_of(exercise.mine).splitlines()
     books = exercise.solution.read_text(encoding="utf-8").splitlines()
-    lines = list(difflib.unified_diff(mine, books, "yours", "the book's", lineterm="", n=2))
+    lines = list(difflib.unified_diff(mine, books, f"your solution to {exercise.number}",
+                                      "the book's solution", lineterm="", n=2))
     for line in lines:
         colour = {"+": "green", "-": "red", "@": "blue"}.get(line[:1])
         print(style(line, colour) if colour else line)

@@ -81,6 +81,7 @@ COMMAND = re.compile(r"`[^`]{1,40}`|'\./learn [^']+'")
 
 def wrapped(text, indent="", first=""):
     """In lines that fit. A command or a piece of code stays on one line."""
+    text = re.sub(r"\[([^]]+)\]\(/(docs/[^)#]+)[^)]*\)", r"\1 (\2)", text)    # say where to look
     text = re.sub(r"\[([^]]+)\]\([^)]+\)", r"\1", " ".join(text.split()))
     text = COMMAND.sub(lambda found: found[0].replace(" ", UNBROKEN), text)
     lines = textwrap.wrap(text, width(), initial_indent=first, subsequent_indent=indent,

@@ -68,6 +68,9 @@ class Looks(unittest.TestCase):
     def test_links_and_emphasis_are_shown_as_words(self):
         self.assertEqual(self.page("**At** *most* [one](http://x) `x=1`"), "At most one `x=1`")
 
+    def test_a_link_to_the_manual_shows_its_file(self):
+        self.assertEqual(self.page("See [this](/docs/a.md#b)."), "See this (docs/a.md).")
+
 
 class TheCompiler(unittest.TestCase):
     """What is told of its words."""
@@ -440,10 +443,10 @@ class InTheTerminal(unittest.TestCase):
         shutil.copytree(ROOT / "exercises" / name, self.house.root / "exercises" / name)
         self.house.tutor("start", "3.5")
         self.assertTrue(self.house.tutor("hint", "3.5").stdout.startswith("Hint 1 of 3"))
-        (self.house.mine(name) / ".failed").write_text("A short log is found at its end",
+        (self.house.mine(name) / ".failed").write_text("A short log takes one round trip",
                                                        encoding="utf-8")
         said = self.house.tutor("hint", "3.5").stdout
-        self.assertRegex(said, r"(?s)\AA short log is found.*do not step\s+over it.*Hint 2 of 3")
+        self.assertRegex(said, r"(?s)\AA short log takes one.*do not step\s+over it.*Hint 2 of 3")
 
     def test_the_starter_is_not_solved_and_the_solution_is_and_that_is_kept(self):
         self.assertEqual(self.house.tutor("run", "1.2").returncode, 1)
@@ -459,6 +462,15 @@ class InTheTerminal(unittest.TestCase):
     def test_the_solution_is_shown_when_it_is_asked_for_twice(self):
         self.assertEqual(self.house.tutor("solution", "1.2").returncode, 1)
         self.assertIn("= S1 S2", self.house.tutor("solution", "1.2").stdout)
+
+    def test_a_diff_names_its_exercise(self):
+        name = "01-background/02-broken-cable"
+        self.house.solve(name)
+        with (self.house.mine(name) / "answers.txt").open("a", encoding="utf-8") as file:
+            file.write("# a note\n")
+        self.house.tutor("run", "1.2")
+        self.house.tutor("start", "2.3")
+        self.assertIn("--- your solution to 1.2\n", self.house.tutor("diff").stdout)
 
     def test_reset_keeps_what_was_written(self):
         self.house.solve("01-background/02-broken-cable")
