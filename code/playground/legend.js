@@ -1,5 +1,5 @@
 /**
- * The legend for the log entries that are drawn next to each server.
+ * The legend for the log entries in the picture of the cluster.
  */
 
 import { h } from '../drawing/html.js';
@@ -20,7 +20,7 @@ export function legend() {
     'p',
     { class: 'log-legend' },
     item('1:command', 'log entry from term 1'),
-    item('1:-', 'a new leader’s empty entry'),
+    item('1:-', 'empty entry (no-op)'),
     item('filled', 'committed', true),
   );
 }

@@ -42,7 +42,7 @@ FOR_A_LINK = ["Switch off one rule of Raft,", "and watch the cluster lose",
               "a confirmed booking."]
 # The same legend as the playground's (code/playground/legend.js).
 LEGEND = ('<p class="log-legend"><span><b>1:command</b> log entry from term 1</span> '
-          "<span><b>1:-</b> a new leader’s empty entry</span> "
+          "<span><b>1:-</b> empty entry (no-op)</span> "
           '<span><b class="is-committed">filled</b> committed</span></p>')
 
 

@@ -77,7 +77,7 @@ const still = { reducedMotion: 'reduce' };
 scene('the first screen says Raft and explains the log entries', { viewport: laptop },
   async (page) => {
     assert.match(await page.title(), /Raft/);
-    for (const [selector, words] of [['h1', /Raft/], ['.log-legend', /term 1\s+1:-\s+a new/]]) {
+    for (const [selector, words] of [['h1', /Raft/], ['.log-legend', /term 1\s+1:-\s+empty/]]) {
       const element = page.locator(`article ${selector}`);
       assert.match(await element.innerText(), words);
       const { y, height } = await element.boundingBox();

@@ -93,7 +93,7 @@ scene('it opens on a complete Raft, with two panes, five lamps and a legend',
     assert.equal(await page.inputValue('.setting-node select'), 'plain-membership');
     assert.deepEqual(await shownPanes(page), ['acts', 'scenario']);
     assert.equal((await shownLamps(page)).length, 5);
-    assert.match(await page.locator('.log-legend:visible').innerText(), /1:-\s+a new leader/);
+    assert.match(await page.locator('.log-legend:visible').innerText(), /1:-\s+empty entry/);
     await page.getByRole('button', { name: 'Show all 11' }).click();
     assert.equal((await shownLamps(page)).length, 11);
     await page.getByRole('button', { name: 'Show all panes' }).click();
