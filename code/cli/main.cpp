@@ -31,7 +31,7 @@ The plain-* nodes run the code that chapters 2 to 5 explain.
 
 Start with these, in the root of the repository:
   raft demo 2
-      Watch five servers elect a leader.
+      Watch a cluster elect a leader.
   raft run diagrams/02-election/basic-election.raft
       Run a scenario and show what each server does.
   raft shell --node plain-safety
@@ -51,7 +51,9 @@ Exit codes:
   2    The input is not valid.
   3    A search reached its limit without a verdict.
   4    The program failed, for example by running out of memory.
-  130  The command was interrupted.)";
+  130  The command was interrupted.
+
+docs/exit-codes.md gives the details for each command and the input limits.)";
 
 void add_commands(CLI::App& app, Chosen& chosen) {
   app.footer(examples);

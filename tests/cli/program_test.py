@@ -113,7 +113,8 @@ class Program(unittest.TestCase):
         self.assertEqual(self.raft("run", "kill.raft").returncode, 0)
         done = self.raft("run", "kill.raft", "-q", "--without", "ElectionRestriction")
         self.assertEqual(done.returncode, 1)
-        for part in ("Leader Completeness is violated", "The property:", "Shortest failing scenario",
+        for part in ("Leader Completeness is violated", "The property:",
+                     "Shortest failing scenario",
                      "raft run kill.raft --node safety --without ElectionRestriction"):
             self.assertIn(part, done.stdout)
 
@@ -442,7 +443,7 @@ class Program(unittest.TestCase):
     def test_of_a_long_run_the_milestones_are_drawn_and_that_is_said(self):
         self.write("long.raft", "run 20s\n")
         done = self.raft("run", "long.raft", "-q", "--trace", "long.svg")
-        self.assertRegex(done.stdout, r"^long\.svg \(milestones only; use \.html to get all "
+        self.assertRegex(done.stdout, r"^long\.svg \(milestones only; \.html has all "
                                       r"\d{4} events\)\n")
         self.raft("run", "long.raft", "-q", "--trace", "long.jsonl")
         self.raft("trace", "long.jsonl", "--to", "svg", "-o", "whole.svg")
@@ -451,8 +452,24 @@ class Program(unittest.TestCase):
     def test_a_demo_says_in_captions_what_it_says(self):
         self.raft("demo", "6", "--trace", "six.txt")
         story = self.read("six.txt").decode()
-        self.assertIn("The leader is cut off. A partition leaves", story)
-        self.assertIn("nothing that a client was told is lost", story)
+        self.assertIn("The whole cluster. Five simulated servers", story)
+        self.assertIn("The partition heals.", story)
+        self.assertIn("all five servers have the same state", story)
+
+    def test_the_first_demos_fit_on_two_screens(self):
+        for number in ("1", "6"):
+            done = self.raft("demo", number, "--trace", "demo.svg", env={"COLUMNS": "80"})
+            lines = done.stdout.splitlines()
+            self.assertEqual(done.returncode, 0, done.stdout)
+            self.assertLessEqual(len(lines), 48, f"demo {number}")
+            self.assertEqual([line for line in lines if len(line) > 80], [])
+
+    def test_the_demos_of_part_one_pass_with_any_seed_and_fit_80_columns(self):
+        for number in "123456":
+            for seed in "12345":
+                done = self.raft("demo", number, "--seed", seed, env={"COLUMNS": "80"})
+                self.assertEqual(done.returncode, 0, done.stdout)
+                self.assertEqual([line for line in done.stdout.splitlines() if len(line) > 80], [])
 
     def test_the_same_seed_gives_the_same_bytes_and_another_seed_others(self):
         scenario = os.path.join(SOURCE, "diagrams/06-cluster/bad-network.raft")

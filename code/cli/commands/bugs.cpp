@@ -97,7 +97,7 @@ Examples:
       Show what this bug does, where it comes from and how to reproduce it.
   raft run tests/bugs/compares-both.raft --bug compares-both
       Run a scenario that exposes a bug.
-  raft shell --bug counts-refusals
+  raft shell --bug votes-twice
       Control a cluster that has a bug.)";
 
 }  // namespace

@@ -197,7 +197,7 @@ Examples:
       Test the plain Raft of chapter 5.
   raft campaign --node plain-safety --without election-restriction
       See how soon the fuzzer notices that a rule is disabled.
-  raft campaign --bug counts-refusals
+  raft campaign --bug votes-twice
       Do the same for a known bug.
   raft campaign --first 1000 --seeds 5000 --json report.json
       Test the library with seeds 1000 to 5999 and save the statistics.

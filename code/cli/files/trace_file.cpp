@@ -48,8 +48,7 @@ std::expected<std::string, std::string> write_trace_file(const std::string& path
     written = write_file(path, svg(trace));
   } else {
     written = write_file(path, svg(trace, {.detail = Detail::milestones}));
-    left_out =
-        fmt::format(" (milestones only; use .html to get all {} events)", trace.events.size());
+    left_out = fmt::format(" (milestones only; .html has all {} events)", trace.events.size());
   }
   if (!written) return std::unexpected(written.error());
   return left_out;
