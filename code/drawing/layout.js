@@ -362,7 +362,7 @@ export const layOut = (model, options) =>
 // The words across the diagram, in lines of at most `most` characters.
 function linesOf(event, most) {
   if (event.kind === 'violated') {
-    return [`${event.invariant} is violated`, ...event.facts].flatMap((text) => wrapped(text, most));
+    return [`${event.invariant} is violated`, ...event.facts].flatMap((s) => wrapped(s, most));
   }
   if (event.kind === 'expectation') {
     const found = event.met ? '' : `, but found ${event.found}`;
