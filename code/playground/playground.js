@@ -457,6 +457,7 @@ export class Playground {
   }
 }
 
-// A caption stands above the ring already.
+// A caption is above the ring already, and a met expectation has its check mark in the editor.
+const isShownElsewhere = ({ kind, met }) => kind === 'caption' || (kind === 'expectation' && met);
 const happened = (event) =>
-  event.kind === 'caption' ? '' : `${sentence(event).replace(/\.$/, '')}. `;
+  isShownElsewhere(event) ? '' : `${sentence(event).replace(/\.$/, '')}. `;

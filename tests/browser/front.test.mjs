@@ -74,16 +74,22 @@ const laptop = { width: 1366, height: 768 };
 const phone = { width: 390, height: 844 };
 const still = { reducedMotion: 'reduce' };
 
-scene('the first screen says Raft and explains the log entries', { viewport: laptop },
-  async (page) => {
-    assert.match(await page.title(), /Raft/);
-    for (const [selector, words] of [['h1', /Raft/], ['.log-legend', /term 1\s+1:-\s+empty/]]) {
-      const element = page.locator(`article ${selector}`);
-      assert.match(await element.innerText(), words);
-      const { y, height } = await element.boundingBox();
-      assert.ok(y >= 0 && y + height <= laptop.height, `${selector} ends at ${y + height}`);
-    }
-  });
+async function assertOnScreen(page, selector) {
+  const { y, height } = await page.locator(selector).boundingBox();
+  const fits = y > -1 && y + height <= page.viewportSize().height;
+  assert.ok(fits, `${selector} is at ${y} to ${y + height}`);
+}
+
+for (const viewport of [laptop, phone]) {
+  scene(`at ${viewport.width} pixels the first screen says Raft and explains the log entries`,
+    { viewport }, async (page) => {
+      assert.match(await page.title(), /Raft/);
+      for (const [selector, words] of [['h1', /Raft/], ['.log-legend', /term 1\s+1:-\s+empty/]]) {
+        assert.match(await page.innerText(`article ${selector}`), words);
+        await assertOnScreen(page, `article ${selector}`);
+      }
+    });
+}
 
 /** Clicks servers and action buttons by name, as a reader does. */
 async function follow(page, steps) {
@@ -127,12 +133,20 @@ for (const { name, path, line, steps, candidate } of [
         const task = await page.innerText('.telling');
         assert.match(task, new RegExp(steps.join('.*')), 'these are the steps that it asks for');
         assert.match(await page.innerText('.report h2'), new RegExp(`violated by ${candidate}`));
+        await assertOnScreen(page, '.report h2');
         const lamps = page.locator('.lamps [data-lamp]:visible');
         assert.deepEqual(await lamps.allInnerTexts(), ['Leader Completeness']);
         const { x, width } = await lamps.boundingBox();
         assert.ok(x >= 0 && x + width <= viewport.width, `from ${x} to ${x + width}`);
       });
   }
+
+  scene(`${name}: on a laptop the task, the cluster and the actions share a screen`,
+    { ...options, viewport: laptop }, async (page) => {
+      await follow(page, steps.slice(0, 1));
+      for (const selector of ['.lamps', '.telling', '.ring-box', '.acts'])
+        await assertOnScreen(page, selector);
+    });
 
   scene(`${name}: with the rule, the same steps do not elect ${candidate}`, options,
     async (page) => {
