@@ -36,17 +36,28 @@ def path_of(source: str) -> Path:
     return PLAIN / version / ("main.cpp" if driver else "raft.h")
 
 
-def new_lines(path: Path) -> set[int]:
-    """The positions of the lines that differ from the previous version, ignoring spaces."""
-    def words(file: Path) -> list[str]:
-        return ["".join(line.split()) for line in file.read_text(encoding="utf-8").splitlines()]
-
-    position = VERSIONS.index(path.parent.name)
-    now = words(path)
-    before = words(PLAIN / VERSIONS[position - 1] / path.name) if position > 0 else []
-    changes = difflib.SequenceMatcher(a=before, b=now, autojunk=False).get_opcodes()
+def differing(before: list[str], now: list[str]) -> set[int]:
+    """The positions of the lines of `now` that are not in `before`, ignoring spaces."""
+    a, b = (["".join(line.split()) for line in lines] for lines in (before, now))
+    changes = difflib.SequenceMatcher(a=a, b=b, autojunk=False).get_opcodes()
     return {i for kind, _, _, first, end in changes if kind != "equal"
-            for i in range(first, end) if now[i]}
+            for i in range(first, end) if b[i]}
+
+
+def new_lines(path: Path) -> set[int]:
+    """The positions of the lines that differ from the previous version."""
+    position = VERSIONS.index(path.parent.name)
+    now = path.read_text(encoding="utf-8").splitlines()
+    previous = PLAIN / VERSIONS[position - 1] / path.name
+    before = previous.read_text(encoding="utf-8").splitlines() if position > 0 else []
+    new = differing(before, now)
+    # A diff of whole files can match the braces of two different functions, so each declaration
+    # is compared with its own previous version.
+    old = declarations(before)
+    for name, span in declarations(now).items():
+        changed_lines = differing([before[i] for i in old.get(name, [])], [now[i] for i in span])
+        new = new.difference(span) | {span.start + i for i in changed_lines}
+    return new
 
 
 def declarations(lines: list[str]) -> dict[str, range]:

@@ -37,6 +37,7 @@ import moments  # noqa: E402
 import command  # noqa: E402
 import epub_finish  # noqa: E402
 import epub_order  # noqa: E402
+import plain_source  # noqa: E402
 import playground  # noqa: E402
 import replay  # noqa: E402
 import ring  # noqa: E402
@@ -439,6 +440,21 @@ class Reactions(unittest.TestCase):
                          {("hears", "Current<Vote>"): ["Loud"],
                           ("hears", "Received<any message>"): ["Loud"],
                           ("objects_to", "Commit"): ["Loud"]})
+
+
+class PlainListings(unittest.TestCase):
+    def test_the_closing_brace_is_new_only_in_a_new_function(self):
+        for name, is_new in (("is_up_to_date", True), ("handle_request_vote", False)):
+            shown = plain_source.listing("safety", [name])
+            self.assertEqual(len(shown.lines) - 1 in shown.new, is_new, name)
+
+    def test_a_declaration_has_new_lines_only_if_it_changed(self):
+        for version in plain_source.VERSIONS:
+            for source in (version, f"{version}/main"):
+                file = plain_source.listing(source, [])
+                marked = {name for name, lines in plain_source.declarations(file.lines).items()
+                          if set(lines) & set(file.new)}
+                self.assertLessEqual(marked, set(plain_source.changed(source)), source)
 
 
 class Terms(unittest.TestCase):
