@@ -91,10 +91,12 @@ class Sentences : public testing::EmptyTestEventListener {
   void OnTestStart(const testing::TestInfo& test) override {
     title_ = title(test);
     told_ = 0;
+    if (failed_) return;  // the remaining tests are skipped
     fmt::print(report(), "… {}\n", title_);  // the tutor shows it only if nothing follows
   }
   void OnTestPartResult(const testing::TestPartResult& result) override {
     if (!result.failed() || told_++ >= most) return;
+    failed_ = true;
     if (told_ == 1) fmt::print(report(), "✗ {}\n", title_);
     for (const std::string& line : lines_of(sentence(result.message()))) {
       fmt::print(report(), "  {}\n", line);
@@ -107,6 +109,7 @@ class Sentences : public testing::EmptyTestEventListener {
 
   std::string title_;
   int told_ = 0;
+  bool failed_ = false;
 };
 
 }  // namespace

@@ -62,7 +62,10 @@ def grade_code(sample: Sample, programs: Path, scratch: Path) -> Grade:
     done = program.perform([programs / f"answer-{sample.name}"], program.LIMITS, cwd=scratch)
     if program.END not in done.report:
         sys.exit(f"{sample.name}: the program crashed or hung\n{done.report}{done.printed.text}")
-    return Grade(done.code == 0, done.report.partition("✗")[2])
+    complaint = done.report.partition("✗ ")[2]
+    if verdict.failed_test(done.report) != complaint.partition("\n")[0]:
+        sys.exit(f"{sample.name}: the tutor would give the hint for another test\n{done.report}")
+    return Grade(done.code == 0, complaint)
 
 
 def grade_text(sample: Sample, scratch: Path) -> Grade:
