@@ -223,7 +223,7 @@ ShortRun shorten(const DrawnRun& run, const NodeType& node, const std::function<
   Trials trials(run, node, going_on, most_steps);
   const bool invariant = run.failure->invariant;
   Lines lines = run.lines;
-  lines.insert(lines.begin(), fmt::format("title \"Seed {} of a campaign\"", run.seed));
+  lines.insert(lines.begin(), fmt::format("title \"Fuzzer seed {}\"", run.seed));
   if (invariant) lines.push_back("expect safe");
   ShortRun result{.lines_before = lines.size()};
   if (invariant || trials.variant()) {

@@ -28,7 +28,7 @@ Session session_of(const Scenario& opening) {
   for (const Statement& statement : opening.statements) session.perform(statement);
   if (std::ranges::any_of(opening.statements, cuts_links)) session.perform(action::Heal{});
   if (!opening.statements.empty()) {
-    session.perform(action::Note{"From here on the explorer chose."});
+    session.perform(action::Note{"The model checker chose the remaining steps."});
   }
   // And so do its disks.
   if (opening.setup.node->make_whole) session.perform(action::ChangeDisk{.stuck_after = 0});

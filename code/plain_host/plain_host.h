@@ -175,7 +175,9 @@ class PlainHost final : public Host {
                               (beyond_log && message.term == view_.term_and_vote.current_term);
     if (!plain || effects.message_refused) return;
     if (const auto* request = std::get_if<AppendEntries>(&message.body)) {
-      asked_ = request->prev_log.index;
+      // A stale request is rejected for its term, and the trace must not blame the log.
+      const bool stale = message.term < view_.term_and_vote.current_term;
+      asked_ = stale ? LogIndex{} : request->prev_log.index;
     }
     if (!beyond_log || message.term > view_.term_and_vote.current_term) server_.receive(*plain);
   }

@@ -38,7 +38,7 @@ struct RequestVoteReply {
 struct AppendEntries {
   Index prev_log_index;  // the entry just before the new ones
   Term prev_log_term;
-  std::vector<Entry> entries = {};  // empty in a heartbeat
+  std::vector<Entry> entries = {};  // may be empty
   Index leader_commit;
 };
 
