@@ -83,6 +83,16 @@ TEST(PlainRaft, final_version_with_pipelining_passes_levels_1_to_16) {
                        {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16});
 }
 
+TEST(PlainRaft, pipelining_resends_from_the_match_index_after_a_rejection) {
+  std::ostringstream text;
+  text << std::ifstream(in_checkout("tests/plain_host/lost-request-during-repair.raft")).rdbuf();
+  ASSERT_FALSE(text.str().empty());
+  const NodeType node = own_node_type(make_pipelined);
+  const ScenarioRun run =
+      run_scenario(parse_scenario(text.str(), "scenario").value(), {.node = &node});
+  EXPECT_TRUE(run.passed()) << run.failures().front().text();
+}
+
 TEST(PlainRaft, final_version_passes_the_fuzzer) {
   const char* wanted = std::getenv("RAFT_PLAIN_SEEDS");
   const std::uint64_t seeds = wanted != nullptr ? std::stoull(wanted) : 50;
