@@ -9,7 +9,7 @@ export class LetterKeys {
   #box = h('input', { type: 'checkbox', checked: '', style: 'min-height: 0' });
 
   /** The switch, for the sheet of keys. */
-  root = h('p', {}, h('label', {}, this.#box, ' Letters, digits and signs act as keys'));
+  root = h('p', {}, h('label', {}, this.#box, ' Enable single-key shortcuts'));
 
   ignores({ key }) {
     return !this.#box.checked && /^\S$/.test(key);

@@ -26,7 +26,7 @@ export function readMoment(text, model) {
 }
 
 /** What a page says if readMoment finds none. */
-export const noSuchMoment = 'This address is damaged: the run has no such moment.';
+export const noSuchMoment = 'This address is invalid: the run has no such moment.';
 
 const choiceText = ({ kind, name, server, index, id, n }) =>
   ({ server: name, entry: `${server}.${index}`, message: `m${id}`, event: `e${n}` })[kind];

@@ -36,8 +36,8 @@ export function share(fragmentWith) {
     h(
       'form',
       { submit: copy },
-      h('label', {}, 'A question to go with it, if you like', question),
-      h('label', {}, 'The address of this moment', address),
+      h('label', {}, 'A question (optional)', question),
+      h('label', {}, 'Link to this moment', address),
       h('p', {}, h('button', {}, 'Copy'), close, said),
     ),
   );

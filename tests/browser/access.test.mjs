@@ -84,7 +84,7 @@ inBook('a prediction says in words what was right, and keeps the focus', chapter
 
 async function lettersCanRest(page) {
   await press(page, '?');
-  await page.getByLabel('act as keys').uncheck();
+  await page.getByLabel('single-key shortcuts').uncheck();
   await page.locator('.sheet form button').click();
   await press(page, '2');
   assert.equal(await page.locator('.ring .selected').count(), 0);
