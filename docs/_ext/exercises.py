@@ -248,8 +248,8 @@ class OwnRaftLevels(SphinxDirective):
 
     def demand(self, level):
         chapter = next((ROOT / "chapters").glob(f"{level.chapter:02}-*")).name
-        runs = [file.stem[3:] for file in sorted(level.folder.glob("*.raft"))]
-        named = ", ".join(f"`{run}`" for run in runs) or "generated at random, starting from seed 1"
+        titles = level.scenario_titles().values()
+        named = "; ".join(titles) or "generated at random, starting from seed 1"
         return (f"{level.demands}\n\n*{level.points} points; see "
                 f"[chapter {level.chapter}](/chapters/{chapter}/chapter.md). Scenarios:* {named}.")
 

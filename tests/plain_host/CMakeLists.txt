@@ -3,7 +3,9 @@ target_link_libraries(plain-tests PRIVATE own-raft-battery)
 optimise(-O1 plain-tests)
 include(pipelined.cmake)
 include_pipelined_plain_raft(plain-tests)
-add_test(NAME plain.simulated COMMAND plain-tests --gtest_brief=1)
+add_test(NAME plain.simulated
+  COMMAND plain-tests --gtest_brief=1 --gtest_filter=-PlainRaftLevel16.*)
+add_test(NAME plain.level_16 COMMAND plain-tests --gtest_brief=1 --gtest_filter=PlainRaftLevel16.*)
 add_test(NAME plain.programs
   COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/programs_test.py -v)
 

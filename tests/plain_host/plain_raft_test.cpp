@@ -65,10 +65,18 @@ TEST(PlainRaft, safety_version_passes_the_levels_of_figure_2) {
   expect_passes_levels(version("safety"), {1, 2, 3, 4, 5, 6, 7, 8, 11, 12, 13, 14});
 }
 
-// With own_node_type, the fuzzer of level 16 treats the server exactly like a reader's class.
-TEST(PlainRaft, final_version_passes_levels_1_to_16_except_10) {
+TEST(PlainRaft, final_version_passes_levels_1_to_15_except_10) {
   expect_passes_levels(own_node_type(version("membership").make),
-                       {1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 13, 14, 15, 16});
+                       {1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 13, 14, 15});
+}
+
+// With own_node_type, the fuzzer of level 16 treats the server exactly like a reader's class.
+TEST(PlainRaftLevel16, final_version_passes) {
+  expect_passes_levels(own_node_type(version("membership").make), {16});
+}
+
+TEST(PlainRaftLevel16, final_version_with_pipelining_passes) {
+  expect_passes_levels(own_node_type(make_pipelined), {16});
 }
 
 TEST(PlainRaft, final_version_sends_too_many_bytes_for_level_10) {
@@ -78,9 +86,9 @@ TEST(PlainRaft, final_version_sends_too_many_bytes_for_level_10) {
   EXPECT_TRUE(failure.report.contains("bytes; the limit is")) << failure.report;
 }
 
-TEST(PlainRaft, final_version_with_pipelining_passes_levels_1_to_16) {
+TEST(PlainRaft, final_version_with_pipelining_passes_levels_1_to_15) {
   expect_passes_levels(own_node_type(make_pipelined),
-                       {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16});
+                       {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15});
 }
 
 TEST(PlainRaft, pipelining_resends_from_the_match_index_after_a_rejection) {
