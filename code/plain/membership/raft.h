@@ -373,16 +373,16 @@ struct Server {
   // Appends the new configuration once every new server has caught up.
   void continue_change() {
     if (!pending_change) return;
-    const std::set<ServerId>& old_voters = configuration().voters;
+    const std::set<ServerId>& current = configuration().voters;
     Configuration next{pending_change->voters};
     std::size_t added = 0;
     for (const ServerId server : next.voters) {
-      if (old_voters.contains(server)) continue;
+      if (current.contains(server)) continue;
       if (match_index[server] < pending_change->target) return;
       ++added;
     }
-    const std::size_t removed = old_voters.size() + added - next.voters.size();
-    if (added + removed > 1) next.old_voters = old_voters;  // rule: joint-consensus
+    const std::size_t removed = current.size() + added - next.voters.size();
+    if (added + removed > 1) next.old_voters = current;  // rule: joint-consensus
     pending_change.reset();
     append(Entry{.term = current_term, .configuration = next});
   }
