@@ -73,9 +73,6 @@ inPlayground(
   { text: undefined, viewport: { width: 390, height: 844 } },
   async (page) => {
     await page.selectOption('.setting-begin select', { label: 'Figure 8, without the rule' });
-    // Start just before the violation, under the same caption: captions differ in height.
-    await page.keyboard.press('End');
-    while (await page.isVisible('.report')) await page.keyboard.press('ArrowLeft');
     await settled(page);
     const place = () => page.locator('.ring-box').boundingBox();
     const names = () => page.locator('.lamps li').allTextContents();
