@@ -468,7 +468,7 @@ class SmallHouse(unittest.TestCase):
     def test_anothers_finished_program_runs_and_an_unfinished_one_says_why_not(self):
         self.root.chmod(0o755)
         done = self.learn("run", "x", **self.nobody())
-        self.assertEqual(done.returncode, 1)
+        self.assertEqual(done.returncode, 4)
         self.assertIn("where it may not write", done.stderr)
         self.assertNotIn("mkdir", done.stderr)
         self.learn("run", "x")
