@@ -33,6 +33,13 @@ constexpr const char* top = RAFT_SOURCE_DIR;
 constexpr unsigned longest_level = 35, longest_campaign = 400;
 constexpr rlim_t most_memory = rlim_t{2} << 30;  // of addresses, in bytes
 
+constexpr const char* usage = R"(Usage:
+  own-raft --level NUMBER           Grade one level and print the result as JSON lines
+  own-raft --drawn SEED             Run one fuzzer seed and print its scenario as JSON lines
+  own-raft SCENARIO [--trace FILE]  Run one scenario file, and optionally write its trace to FILE
+
+For a readable report on all levels, use './learn exercise run own-raft'.)";
+
 int refused(std::string_view why) {
   fmt::print(stderr, "own-raft: {}\n", why);
   return exit_bad_input;
@@ -115,7 +122,8 @@ int judge(std::string_view number, const NodeType& node) {
     if (verdict.undecided()) return exit_unknown;
     return verdict.passed() ? exit_good : exit_failed;
   }
-  return refused(fmt::format("there is no level '{}'", number));
+  return refused(fmt::format("there is no level '{}'; expected a number from 1 to {}\n\n{}", number,
+                             levels->size(), usage));
 }
 
 // Each line before it is performed, so that the last one is that in which the program ends.
@@ -175,6 +183,10 @@ int own_raft_program(int argc, char** argv) {
   const NodeType node = own_node_type(make_own_host<readers_raft>);
   if (words.size() == 2 && words[0] == "--level") return judge(words[1], node);
   if (words.size() == 2 && words[0] == "--drawn") return draw(words[1], node);
+  if (words.size() == 1 && words[0] == "--help") {
+    fmt::print("{}\n", usage);
+    return exit_bad_input;  // Status 0 is reserved for a run that passed.
+  }
   if (words.size() == 1) return run(words[0], "", node);
   if (words.size() == 3 && words[1] == "--trace") {
     if (const auto checked = check_trace_file(words[2]); !checked) return refused(checked.error());

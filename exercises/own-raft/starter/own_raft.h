@@ -8,7 +8,8 @@
 //
 // ---- Numbers (code/core/vocabulary.h)
 //
-//   Term         Wraps an integer, .value. Use Term{3}, term.next(), == and <. There is no + or ++.
+//   Term         Wraps an integer, .value. Use Term{3}, term.next() and any comparison, so
+//                std::min and std::max work too. There is no + or ++.
 //   LogIndex     The same, plus index.previous() and index.after(n), which is index + n.
 //   LogPosition  {.term, .index} of an entry. It compares by term and then by index, so the greater
 //                of two last positions belongs to the more up-to-date log.
@@ -18,7 +19,8 @@
 //                  for (const ServerId peer : setup_.voters.without(setup_.me)) ...
 //                  if (has_majority(state_.votes, setup_.voters)) ...
 //   Random       Random(setup.seed) is a generator; keep one as a member. between(low, high)
-//                includes both ends. Use no other randomness, or a failure won't be reproducible.
+//                returns a std::uint64_t and includes both ends. Use no other randomness, or a
+//                failure won't be reproducible.
 //
 // ---- The log (code/core/log.h)
 //
@@ -34,6 +36,8 @@
 //                  append(entry)         adds one Entry at the end
 //                  truncate_from(index)  deletes that entry and all later ones
 //                  from(index, n)        a std::span of up to n entries, starting at that index
+//                  last_not_after(term, index)
+//                                        the last LogPosition that exceeds neither argument
 //   Entries      The entries in an AppendEntries: a read-only sequence with size(), empty(), span()
 //                and range-for. It owns its entries, because a message outlives the step that sends
 //                it. The span from Log::from only points into the log, so it doesn't convert to
@@ -56,13 +60,17 @@
 //   TermAndVote  {.current_term, .voted_for}. voted_for is a std::optional<ServerId>.
 //   Figure2      The state that the simulator inspects: term_and_vote, log, commit_index,
 //                last_applied, role, leader, votes and catching_up. The role is RoleName::follower,
-//                candidate or leader, and leader is a std::optional<ServerId>.
+//                candidate or leader, and leader is a std::optional<ServerId>. The simulator reads
+//                votes only on a candidate: reset it when an election starts, and you needn't
+//                clear it on stepping down.
 //   Saved        The contents of the disk: term_and_vote and log.
 //   Output       The result of a step. The simulator saves, then sends, then applies.
 //                  To save the term and vote, in each step that changes either:
 //                    output.save.term_and_vote = state_.term_and_vote;
-//                  To save the log, give the lowest index that this step appended or deleted:
-//                    output.save.log_from = first_changed_index;
+//                  To save the log, give the lowest index that this step appended or deleted.
+//                  log_from is a std::optional<LogIndex> that starts empty, meaning no change.
+//                  Each time you change the log at `index`, lower it:
+//                    output.save.log_from = std::min(output.save.log_from.value_or(index), index);
 //                  To send a message:
 //                    send(peer, RequestVote{.last_log = state_.log.last()}, output);
 //                  To apply the newly committed entries:
@@ -98,7 +106,7 @@ class OwnRaft {
   // setup.me                   this server's ID
   // setup.voters               the initial voters, including this server; empty if it joins later
   // setup.timing               election_timeout_min, election_timeout_max and heartbeat_interval,
-  //                            all in ticks
+  //                            each a std::uint32_t number of ticks
   // setup.entries_per_message  the maximum number of entries in one AppendEntries
   // setup.seed                 for this server's Random; each server gets a different seed
   // saved                      the state that this server's earlier Outputs have saved
@@ -129,8 +137,8 @@ class OwnRaft {
   // this directly.
   void on(const HeartbeatTimeout&, Output&) {}
 
-  // Clients have submitted propose.commands, a std::span of Command. A leader appends an entry for
-  // each command and responds with the range of their indexes:
+  // Clients have submitted propose.commands, a std::span of Command that is never empty. A leader
+  // appends an entry for each command and responds with their first and last index, both inclusive:
   //   output.answer = Accepted{first_index, last_index};
   // Any other server rejects the proposal and names the leader, if it knows one:
   //   output.answer = Refused{Refusal::not_leader, state_.leader};
