@@ -53,7 +53,7 @@ def line(doctree):
     return (f"About {counted(max(5, round(minutes / 5) * 5), 'minute')} · "
             f"{counted(figures(doctree), 'figure')}"
             f"{playgrounds(doctree)} · "
-            f"{counted(listings, 'listing')} · "
+            f"{counted(listings, 'listing') + ' · ' if listings else ''}"
             f"{counted(boxes(doctree, 'prediction'), 'prediction')}"
             f" · {counted(boxes(doctree, 'exercise-card'), 'exercise')}")
 

@@ -81,7 +81,7 @@ def filled(box, directive, path, recorded, says, options, text=None):
     name, up = figures.name_of(path, recorded.options), "../" * env.docname.count("/")
     box["figure"] = (name, recorded, text or recorded.scenario.read_text(encoding="utf-8"))
     box += html(figures.markup(name, recorded.picture, up, playground=playground, **options))
-    box += [*says, html('<details class="figure-more"><summary>In words, and to run it again'
+    box += [*says, html('<details class="figure-more"><summary>Transcript and source'
                         f"</summary>{told('')}{figures.for_readers_without_scripts(name, up)}"),
             repeat, html("</details>")]
     return box
