@@ -113,7 +113,10 @@ inBook('a figure is led step by step, and by its keys', election, still, async (
   assert.match(await told(figure), /S1 starts an election in term 1/);
   await figure.focus();
   await press(page, 'ArrowRight');
+  assert.match(await figure.locator('.is-on').innerText(), /^S2 and S3 have not voted/);
+  await press(page, 'ArrowRight');
   assert.match(await told(figure), /S2 votes for S1 in term 1/);
+  await press(page, 'ArrowLeft');
   await press(page, 'ArrowLeft');
   assert.match(await told(figure), /S1 starts an election/);
   await press(page, 'End');
@@ -188,6 +191,7 @@ inBook('the C++ that acted is lit in its listing, and the figure leads there', e
     await button(figure, 'Step forward').click();
     assert.match(await lit(), /role = Role::candidate/);
     assert.doesNotMatch(await lit(), /role = Role::leader/);
+    await button(figure, 'Step forward').click(); // a caption
     await button(figure, 'Step forward').click();
     assert.doesNotMatch(await lit(), /role = Role::candidate/);
     await figure.getByRole('link', { name: 'Listing 2.' }).click();
@@ -222,7 +226,7 @@ const damaged = [`${first}@99999`, `${first}@z=q1YqSy0q&at=3`, `${first}@%E0%A4%
   '#scenario-nowhere@3'];
 for (const hash of damaged) {
   inBook(`a damaged address says so: ${hash}`, election, { hash }, async (page) => {
-    await page.getByRole('alert').filter({ hasText: /address/ }).waitFor();
+    await page.getByRole('alert').filter({ hasText: /This (address|link) / }).waitFor();
   });
 }
 
