@@ -125,14 +125,19 @@ endif()
 
 # The battery for a reader's own Raft. All but the reader's class is compiled once.
 file(GLOB battery CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/own-raft/battery/*.cpp)
-list(FILTER battery EXCLUDE REGEX /main.cpp$)
-add_library(own-raft-battery STATIC EXCLUDE_FROM_ALL ${battery})
-optimise(-O1 own-raft-battery)
-compile_alone(own-raft/battery/program.cpp) # it calls the reader's class, which tests do not have
-target_include_directories(own-raft-battery PUBLIC
+list(FILTER battery EXCLUDE REGEX "/(main|program).cpp$")
+add_library(own-raft-levels STATIC EXCLUDE_FROM_ALL ${battery})
+target_include_directories(own-raft-levels PUBLIC
   ${CMAKE_CURRENT_SOURCE_DIR}/own-raft/battery ${CMAKE_CURRENT_SOURCE_DIR}/tutor)
-target_compile_definitions(own-raft-battery PRIVATE RAFT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-target_link_libraries(own-raft-battery PUBLIC raft-cli raft-tools)
+target_link_libraries(own-raft-levels PUBLIC raft-cli raft-tools)
+# program.cpp calls the reader's class, which tests do not have. In one archive with the levels, the
+# linker could pull it into a test for a template instance that both use.
+add_library(own-raft-battery STATIC EXCLUDE_FROM_ALL own-raft/battery/program.cpp)
+target_link_libraries(own-raft-battery PUBLIC own-raft-levels)
+foreach(library own-raft-levels own-raft-battery)
+  optimise(-O1 ${library})
+  target_compile_definitions(${library} PRIVATE RAFT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+endforeach()
 
 function(own_raft_target target with)
   exercise_program(${target} own-raft/battery/main.cpp ${with})

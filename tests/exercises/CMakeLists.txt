@@ -43,7 +43,7 @@ if(RAFT_PROVES_EXERCISES_IN_CPP)
 endif()
 
 # The battery for a reader's own Raft, with nodes that are known.
-test_program(own-raft-tests own-raft-battery own_raft_test.cpp readers.cpp)
+test_program(own-raft-tests own-raft-levels own_raft_test.cpp readers.cpp)
 # A reader's Raft has a Message of its own, and sees nothing of the book's.
 compile_alone(readers.cpp)
 set_source_files_properties(readers.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)

@@ -1,5 +1,5 @@
 test_program(plain-tests raft-simulation plain_raft_test.cpp)
-target_link_libraries(plain-tests PRIVATE own-raft-battery)
+target_link_libraries(plain-tests PRIVATE own-raft-levels)
 optimise(-O1 plain-tests)
 include(pipelined.cmake)
 include_pipelined_plain_raft(plain-tests)
