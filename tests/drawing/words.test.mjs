@@ -23,7 +23,7 @@ for (const scenario of scenarios) {
     for (const line of lines) {
       const match = /^[ \d.]{9} {2}(S\d+) +(.+)$/.exec(line);
       // A message to several is one line there, and a line for each here.
-      if (!match || /^(-> S\d+ S|sent heartbeats)/.test(match[2])) continue;
+      if (!match || /^(-> S\d+ S|sent routine heartbeats)/.test(match[2])) continue;
       const at = events.findIndex(
         ({ words }, i) => i >= from && words === `${match[1]} ${match[2]}`,
       );

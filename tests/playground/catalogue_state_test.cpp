@@ -20,8 +20,14 @@ using testing::HasSubstr;
 TEST(CatalogueState, ListsAllThatCanBeChosenAndSaid) {
   const Json catalogue = Json::parse(catalogue_state());
   ASSERT_EQ(catalogue["nodes"].size(), node_names().size());
-  for (const Json& node : catalogue["nodes"]) EXPECT_FALSE(node["parts"].empty()) << node["name"];
-  EXPECT_THAT(catalogue["nodes"].back()["rules"].dump(), HasSubstr("\"PreVote\""));
+  Json rules;
+  for (const Json& node : catalogue["nodes"]) {
+    const auto name = node["name"].get<std::string>();
+    EXPECT_EQ(node["parts"].empty(), name.starts_with("plain-")) << name;
+    rules[name] = node["rules"];
+  }
+  EXPECT_THAT(rules["availability"].dump(), HasSubstr("\"PreVote\""));
+  EXPECT_THAT(rules["plain-membership"].dump(), HasSubstr("\"joint-consensus\""));
   EXPECT_THAT(catalogue["invariants"].dump(), HasSubstr("\"Election Safety\""));
   for (const Json& verb : catalogue["verbs"]) EXPECT_NE(verb["help"], "") << verb["name"];
   EXPECT_FALSE(catalogue["expectations"].empty());
