@@ -61,7 +61,7 @@ std::vector<std::string> shortest_schedule(const ScenarioRun& run) {
 }  // namespace
 
 bool broke(const ScenarioRun& run) {
-  return run.stage().violation() && !run.passed() &&
+  return run.stage().violation() && !run.failures().empty() &&
          run.failures().back().message.starts_with(run.stage().violation()->invariant +
                                                    " is violated");
 }

@@ -351,6 +351,15 @@ class Program(unittest.TestCase):
                                       "not leader\n"
                                       "  line 6: crash S2: S2 has already crashed\n")
 
+    def test_a_skipped_statement_before_an_expected_violation_is_reported(self):
+        self.write("both.raft", "servers 3\nnode plain-election without one-vote-per-term\n"
+                                "restart S1\ntimeout S1\ntimeout S2\ndeliver all\n"
+                                'expect violation "Vote Stability"\n')
+        done = self.raft("run", "both.raft", "-q", "--node", "plain-election",
+                         "--without", "one-vote-per-term")
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("1 statement could not be performed", done.stdout)
+
     def test_what_another_node_does_not_bring_about_is_a_failure(self):
         self.write("late.raft", "servers 3\nrun until leader S1 within 10ms\nrun 10ms\n")
         done = self.raft("run", "late.raft", "-q", "--node", "raft")

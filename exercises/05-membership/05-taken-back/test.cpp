@@ -45,7 +45,7 @@ TEST(ATruncatedConfiguration, never_comes_back) {
          "in_force() should return the initial one.";
 }
 
-TEST(AConfiguration, survives_a_truncation_after_its_index) {
+TEST(AnEarlierConfiguration, survives_a_truncation_after_its_index) {
   Members members(three);
   members.appended({4}, four);
   members.appended({6}, five);
