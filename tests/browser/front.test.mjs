@@ -19,7 +19,13 @@ const ready = '.raft-trial[data-state=ready]';
 const scene = (name, options, visitor) =>
   test(name, { skip }, () =>
     visit(options.file ?? file, { under, clock: hasClock(options), ...options }, async (page) => {
-      if (!cannotRun.includes(options)) await page.waitForSelector(ready);
+      if (!cannotRun.includes(options)) {
+        // A trial loads when it comes near the screen, and on a phone it may start far below.
+        await page.locator('.raft-trial').first().evaluate((trial) => {
+          if (trial.getBoundingClientRect().top > innerHeight) trial.scrollIntoView();
+        });
+        await page.waitForSelector(ready);
+      }
       await visitor(page);
     }),
   );
