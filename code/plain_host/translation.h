@@ -2,6 +2,7 @@
 /// @file
 /// Converts between the types of one version of the plain Raft and the simulator's types.
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -42,7 +43,12 @@ inline std::set<unsigned> to_ids(ServerSet servers) {
   return ids;
 }
 // An index has 32 bits in WebAssembly, where no log in memory can be longer.
-inline std::size_t to_size(std::uint64_t number) { return static_cast<std::size_t>(number); }
+/// The plain Raft counts in std::size_t, which has 32 bits in the browser. Limiting the numbers in
+/// forged messages keeps a run the same on every platform.
+inline constexpr std::uint64_t max_number = 0x7fff'ffff;
+inline std::size_t to_size(std::uint64_t number) {
+  return static_cast<std::size_t>(std::min(number, max_number));
+}
 
 Configuration to_configuration(const auto& plain) {
   return {.voters = to_servers(plain.voters), .outgoing = to_servers(plain.old_voters)};
@@ -79,6 +85,7 @@ struct Messages {
 
   /// None for a message that is not in the paper's Figure 2.
   static std::optional<Plain> to_plain(const Message& message) {
+    if (message.term.value > max_number) return std::nullopt;
     Plain plain{message.from.value, message.to.value, to_size(message.term.value), {}};
     if (const auto* request = std::get_if<RequestVote>(&message.body)) {
       fill(plain.body.template emplace<0>(), *request);
