@@ -9,6 +9,7 @@
 #include "rendering/words.h"
 #include "scenario/differences.h"
 #include "scenario/scenario_text.h"
+#include "scenario/stop_reason.h"
 #include "text/counted.h"
 
 namespace raft {
@@ -171,11 +172,7 @@ struct Holds {
   }
   bool operator()(const condition::HasStopped& c) const {
     if (stage.running(c.server)) return false;
-    if (!c.why) return true;
-    // Scenarios written for release 8a6770fb quote its wording of a checksum mismatch.
-    const bool old_wording = *c.why == "these bytes were written otherwise";
-    const std::string wanted = old_wording ? "checksum mismatch" : *c.why;
-    return stage.why_stopped(c.server).find(wanted) != std::string::npos;
+    return !c.why || stop_reason_contains(stage.why_stopped(c.server), *c.why);
   }
   bool operator()(const condition::StartIs& c) const {
     return compares(log_of(stage, c.server).start(), c.relation, c.index);
