@@ -67,7 +67,11 @@ std::expected<FoundSnapshot, Unrecoverable> recover_snapshot(const DiskReader& d
   std::optional<LogIndex> latest;
   for (const std::string& name : *names) {
     const auto last = snapshot_index(name);
-    if (last && latest) found.first.push_back(Remove{snapshot_name(*latest)});
+    if (last && latest) {
+      // If the process was killed, the newer snapshot's name may not be durable yet.
+      found.first.push_back(SyncDirectory{});
+      found.first.push_back(Remove{snapshot_name(*latest)});
+    }
     if (last) latest = last;
     if (name == unfinished_snapshot || name == arriving_snapshot) {
       found.first.push_back(Remove{name});

@@ -136,6 +136,27 @@ TEST(ASnapshotFile, is_there_whole_or_not_at_all_when_the_power_fails) {
   EXPECT_GT(next, 30u);
 }
 
+TEST(ASnapshotFile, SurvivesAKillFollowedByAPowerFailureDuringRecovery) {
+  const std::vector<DiskWork> works = works_of(20);
+  for (std::size_t before_kill = 0; before_kill <= works.size(); ++before_kill) {
+    SimulatedDisk killed = disk_with(10);
+    for (std::size_t i = 0; i < before_kill; ++i) perform(killed, works[i]);
+    const auto recovered = read_back(killed);
+    ASSERT_TRUE(recovered);
+    for (const DiskWork& cleanup : recovered->found.first) {
+      perform(killed, cleanup);
+      for (std::uint64_t seed = 1; seed <= 30; ++seed) {
+        SimulatedDisk disk = killed;
+        Random random(seed);
+        disk.crash(random);
+        const auto found = read_back(disk);
+        ASSERT_TRUE(found);
+        ASSERT_GE(found->found.snapshot.last.index.value, 10u) << "killed after " << before_kill;
+      }
+    }
+  }
+}
+
 TEST(ASnapshotFile, that_is_damaged_is_refused_whichever_bit_it_is) {
   const SimulatedDisk sound = disk_with(10);
   const std::string file = snapshot_name({10});
