@@ -34,6 +34,12 @@ def on_finished(app, problem):
         f"const PARAGRAPHS = {json.dumps(pages)};\n", encoding="utf-8")
 
 
+def rewrite_glossary(app, env):
+    """Sphinx 5 drops the glossary's terms from the search index unless it writes that page."""
+    return ["docs/glossary"] if app.builder.name == "html" else []
+
+
 def setup(app):
+    app.connect("env-updated", rewrite_glossary)
     app.connect("build-finished", on_finished)
     return {"parallel_read_safe": True, "parallel_write_safe": True}

@@ -1,5 +1,5 @@
 // Ranks the search results and quotes each of them. The chapter that introduces a term comes first,
-// then its glossary entry, then other prose, and last the C++ reference.
+// then an operations page named after it, the glossary, other prose, and last the C++ reference.
 // PARAGRAPHS is written by docs/_ext/excerpts.py; Scorer and Stemmer are Sphinx's.
 
 const typed = (new URLSearchParams(location.search).get("q") ?? "").trim();
@@ -17,6 +17,7 @@ Scorer.score = ([page, , anchor, , score]) => {
   const paragraphs = PARAGRAPHS[page] ?? [];
   const isChapter = page.startsWith("chapters/");
   if (isChapter && !anchor && paragraphs.some(introduces)) return 1000 + score;
+  if (!anchor && `${page}-`.startsWith(`docs/operations/${wanted}-`)) return 900;
   return score + (isChapter ? 10 : 0) + Math.min(paragraphs.filter(hasPhrase).length, 20);
 };
 
@@ -35,6 +36,7 @@ function excerpt(text) {
   return (from ? "\u2026 " : "") + (to < 0 ? text.slice(from) : `${text.slice(from, to)} \u2026`);
 }
 
+const listed = new Set();
 new MutationObserver((changes) => {
   for (const item of changes.flatMap(({ addedNodes }) => [...addedNodes])) {
     if (item.tagName !== "LI") continue;
@@ -43,6 +45,8 @@ new MutationObserver((changes) => {
     const [text, [section] = []] = bestParagraph(file.split(".html")[0], anchor) ?? [];
     if (!text) continue;
     if (!anchor && section) link.setAttribute("href", `${file}#${section}`);
+    if (listed.has(link.href)) item.remove(); // a page and its section can lead to the same place
+    listed.add(link.href);
     const textContent = excerpt(text);
     item.append(Object.assign(document.createElement("p"), { className: "excerpt", textContent }));
   }
