@@ -42,6 +42,22 @@ for (const [term, section, definition] of [
     });
 }
 
+for (const [term, target] of Object.entries({
+  'pre-vote': 'chapters/10-availability/chapter.html#pre-vote',
+  ReadIndex: 'chapters/09-clients/chapter.html#readindex-reads',
+  lease: 'chapters/11-store/chapter.html#leases-and-locks',
+  learner: 'chapters/10-availability/chapter.html#learners',
+  snapshot: 'chapters/08-compaction/chapter.html#snapshots',
+  fsync: 'chapters/07-storage/chapter.html#the-disk-model',
+  backup: 'docs/operations/backup-and-restore.html',
+})) {
+  inBook(`"${term}" finds ${target} first`, 'search.html', { hash: `?q=${term}` }, async (page) => {
+    const [first, second] = await results(page);
+    assert.ok(first.href.startsWith(target), first.href);
+    assert.notEqual(second.href, first.href);
+  });
+}
+
 inBook('a C++ name finds the reference first', 'search.html', { hash: '?q=ElectionTimer' },
   async (page) => {
     assert.match((await results(page))[0].href, /^docs\/reference\/election\.html#/);
