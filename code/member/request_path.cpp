@@ -1,5 +1,6 @@
 #include "member/request_path.h"
 
+#include <limits>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -54,7 +55,10 @@ std::expected<Result, Error> outcome_of(std::expected<Value, Error> value) {
 RequestPath::RequestPath(Core& core, const Handlers& handlers)
     : core_(core),
       to_(handlers),
-      starts_behind_(!core.settings.founder || core.raft.log().last_index() != LogIndex{}) {}
+      starts_behind_(!core.settings.founder || core.raft.log().last_index() != LogIndex{}) {
+  // Catch up even if no client asks, so that backups and serializable reads survive quorum loss.
+  if (starts_behind_) to_.barrier.wait(std::numeric_limits<std::uint64_t>::max(), [] {});
+}
 
 // [submit]
 RequestId RequestPath::submit(Request request, RequestContext context, Callback callback) {

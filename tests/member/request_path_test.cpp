@@ -23,6 +23,22 @@ security::GuardedStore state_with_keys(int count) {
   return state;
 }
 
+TEST(ARestartedFollower, ServesSerializableReadsAfterQuorumLossWithoutAnEarlierRequest) {
+  TestCluster cluster;
+  Host& leader = *cluster.leader();
+  Host& survivor = cluster.follower(0);
+  Host& other = cluster.follower(1);
+  cluster.put(leader, "k");
+  cluster.run_for(seconds(1));
+  cluster.crash(survivor, false);
+  cluster.start(survivor);
+  cluster.run_for(seconds(2));
+  cluster.crash(leader, false);
+  cluster.crash(other, false);
+  const Response read = cluster.call(survivor, ReadRequest{all_keys, /*serializable=*/true});
+  EXPECT_EQ(body_of<store::RangeResponse>(read).kvs.size(), 1u);
+}
+
 class AForwardedWrite : public testing::Test, protected TestCluster {
  protected:
   // Sends this many copies of the first attempt to reach the leader.
