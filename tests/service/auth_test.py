@@ -421,6 +421,20 @@ class SimpleTokens(unittest.TestCase):
 class TheFirstUser(unittest.TestCase):
     """`raftd enable-auth`, for who begins with a cluster that believes everybody."""
 
+    def test_a_password_in_the_file_may_contain_spaces(self):
+        folder = tempfile.mkdtemp()
+        self.addCleanup(shutil.rmtree, folder)
+        cluster = Cluster(RAFTD, folder, "--bcrypt-cost", "4")
+        self.addCleanup(cluster.stop, signal.SIGKILL)
+        cluster.start()
+        file = os.path.join(folder, "root.password")
+        with open(file, "wb") as out:
+            out.write(b"\xef\xbb\xbfcorrect horse battery\r\n")
+        subprocess.run([RAFTD, "enable-auth", file, "--endpoint", cluster.members[0].client_url],
+                       check=True, capture_output=True, timeout=4 * PATIENCE)
+        root = {"name": "root", "password": "correct horse battery"}
+        self.assertEqual(Guarded.ask_at(cluster.members[0], "/v3/auth/authenticate", root)[0], 200)
+
     def test_root_has_a_password_that_is_shown_once_and_kept(self):
         folder = tempfile.mkdtemp()
         self.addCleanup(shutil.rmtree, folder)

@@ -215,6 +215,14 @@ class NewBeginnings(Checks):
         start(self.member)
         self.assertEqual(count_keys(self.member), 3)
 
+    def test_force_new_cluster_rejects_the_name_of_another_member(self) -> None:
+        self.member.stop()
+        before = contents(self.directory)
+        forced = raftd(self.member, "--force-new-cluster", "--data-dir", str(self.directory))
+        self.assertEqual(forced.returncode, 1)
+        self.assertIn("belongs to member 'a', not 'default'", forced.stderr)
+        self.assertEqual(contents(self.directory), before)
+
     def test_a_file_from_before_force_new_cluster_is_rejected(self) -> None:
         self.member.stop()
         old = {name: (self.directory / name).read_bytes() for name in ("identity", "inventory")}

@@ -248,6 +248,20 @@ class Certificates(unittest.TestCase):
         self.assertEqual(done.returncode, 2)
         return done.stderr
 
+    def test_certs_never_replaces_or_mixes_up_a_ca(self):
+        other = certificates(RAFTD, os.path.join(self.folder, "other"))
+        with open(self.made("ca.crt"), "rb") as file:
+            ca = file.read()
+        for damage in (lambda: shutil.copy(other("ca.key"), self.made("ca.key")),
+                       lambda: os.remove(self.made("ca.key"))):
+            damage()
+            done = subprocess.run([RAFTD, "certs", os.path.join(self.folder, "certs")], check=False,
+                                  capture_output=True, encoding="utf-8", timeout=PATIENCE)
+            self.assertEqual(done.returncode, 1)
+            self.assertIn("Restore both files", done.stderr)
+            with open(self.made("ca.crt"), "rb") as file:
+                self.assertEqual(file.read(), ca)
+
     def test_a_key_that_others_can_read_is_refused(self):
         os.chmod(self.made("member.key"), 0o644)
         said = self.said(self.made("member.crt"), self.made("member.key"))

@@ -22,6 +22,7 @@
 #include <string>
 
 #include "core/ensure.h"
+#include "service/commands/login.h"
 #include "service/commands/channel.h"
 #include "service/commands/endpoint.h"
 #include "service/datadir/directories.h"
@@ -49,7 +50,7 @@ std::string drawn_password() {
 // What a start that was interrupted has left counts.
 std::expected<std::string, std::string> password_in(const std::string& path) {
   std::string password;
-  if (std::ifstream(path) >> password) return password;
+  if (std::ifstream(path) >> password) return read_password(path);
   const storage::Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC, 0600));
   password = drawn_password();
   const std::string line = password + "\n";

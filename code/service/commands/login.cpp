@@ -18,17 +18,6 @@ namespace {
 
 constexpr std::chrono::seconds login_timeout{30};
 
-std::expected<std::string, std::string> read_password(const std::string& file) {
-  std::array<char, 1024> line = {};
-  if (!std::ifstream(file).getline(line.data(), line.size())) {
-    return std::unexpected("--password-file: cannot read a password from the first line of " +
-                           file);
-  }
-  std::string password = line.data();
-  if (password.ends_with('\r')) password.pop_back();
-  return password;
-}
-
 // As in etcdctl, a name may contain a colon if the password is given separately.
 std::expected<etcdserverpb::AuthenticateRequest, std::string> login_request(const Login& login) {
   etcdserverpb::AuthenticateRequest request;
@@ -49,6 +38,18 @@ std::expected<etcdserverpb::AuthenticateRequest, std::string> login_request(cons
 }
 
 }  // namespace
+
+std::expected<std::string, std::string> read_password(const std::string& file) {
+  std::array<char, 1024> line = {};
+  if (!std::ifstream(file).getline(line.data(), line.size())) {
+    return std::unexpected("cannot read a password from the first line of " + file);
+  }
+  std::string password = line.data();
+  if (password.ends_with('\r')) password.pop_back();
+  if (password.starts_with("\xEF\xBB\xBF")) password.erase(0, 3);  // a byte order mark
+  if (password.empty()) return std::unexpected("put the password on the first line of " + file);
+  return password;
+}
 
 void add_login_options(CLI::App& command, Login& login) {
   CLI::Option* const user = command.add_option("--user", login.user, "User with the root role")

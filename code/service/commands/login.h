@@ -21,6 +21,9 @@ struct Login {
   std::string password_file = {};
 };
 
+/// @return the first line of `file`, without its line ending; or the error
+std::expected<std::string, std::string> read_password(const std::string& file);
+
 void add_login_options(CLI::App& command, Login& login);
 
 /// @return a token, which is empty without a user or if authentication is disabled; or the error

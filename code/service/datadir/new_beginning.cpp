@@ -116,13 +116,19 @@ std::expected<LeftBehind, std::string> leave_lost_cluster(const MemberSettings& 
         "--force-new-cluster: {} contains no member data. Check --data-dir.", settings.directory));
   }
   const Identity& old = **before;
+  AddressBook::Entry me = *settings.book.find(settings.me);
+  if (me.name != old.mine().name) {
+    return std::unexpected(fmt::format(
+        "--force-new-cluster: this data directory belongs to member '{}', not '{}'. Nothing was "
+        "changed. Correct --name or --data-dir.",
+        old.mine().name, me.name));
+  }
   const std::string log = settings.directory + "/" + old.log_folder();
   const auto files = storage::FileDisk::open(log);
   if (!files) return std::unexpected(files.error().text);
   const auto remains = all_that_is_in(*files, old);
   if (!remains) return std::unexpected(log + ": " + to_string(remains.error()));
 
-  AddressBook::Entry me = *settings.book.find(settings.me);
   me.id = old.mine().id;
   me.seat = old.me;
   Roster alone;

@@ -153,9 +153,18 @@ std::expected<void, std::string> make_certificates(const std::string& directory,
   ::mkdir(directory.c_str(), 0700);  // writing tells whether it is there
   const std::string authority_path = directory + "/ca";
   Signed authority = read(authority_path);
-  if (!authority.certificate || !authority.key) {
+  std::error_code ignored;
+  if (!std::filesystem::exists(authority_path + ".crt", ignored) &&
+      !std::filesystem::exists(authority_path + ".key", ignored)) {
     authority = make_authority();
     if (auto written = write(authority, authority_path); !written) return written;
+  } else if (!authority.certificate || !authority.key ||
+             X509_check_private_key(authority.certificate.get(), authority.key.get()) != 1) {
+    return std::unexpected(fmt::format(
+        "{0}.crt and {0}.key must be a CA certificate and its key, in PEM format, but one is "
+        "missing, unreadable or does not match. Nothing was changed. Restore both files, or use "
+        "an empty directory to create a new CA.",
+        authority_path));
   }
   const Signed member = make_certificate("member", as_alternatives(hosts), authority);
   if (auto written = write(member, directory + "/member"); !written) return written;
