@@ -28,7 +28,7 @@
 namespace raft {
 
 // [waiting]
-/// A read that has no index yet.
+/// A read that has not been released yet.
 struct WaitingRead {
   std::uint64_t number;  ///< ascending on this server
   ReadPolicy policy;

@@ -4,7 +4,7 @@
 ///
 ///     file := "raft-bak" version:u32 size:u64 state zeros digest      size: of the state, in bytes
 ///
-/// The state is a store's image (store/store_image.h). The digest is the SHA-256 of all before it,
+/// The state is the image of security/guarded_image.h. The digest is the SHA-256 of all before it,
 /// which fills sectors of 512 bytes; by a size like this, etcd's programs know a backup that is
 /// whole.
 
