@@ -59,6 +59,8 @@ add_raftd_test(service.options options_test.py -v)
 # etcd's flags, variables and file, and the usual ways to start etcd.
 add_raftd_test(service.config config_test.py -v)
 add_raftd_test(service.etcd_setups etcd_setups_test.py -v)
+# The commands in docs/operations. As root, add `--namespaces` to use the manual's own addresses.
+add_raftd_test(service.manual manual_test.py)
 
 # Clients that nobody here wrote, with all that they can ask for; and what nobody should ask for.
 foreach(test etcdctl python_client grpc bad_input)

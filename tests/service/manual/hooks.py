@@ -1,0 +1,97 @@
+"""The faults and checks that a page requests with `<!-- test: NAME -->`."""
+
+import os
+import re
+import shutil
+
+from cluster import find_etcd
+from manual import Failure
+from manual.network import HOSTS
+from manual.pages import MEMBERS
+
+SMALL_QUOTA = 4 * 2**20
+VALUE_SIZE = 2**18
+
+
+class Hooks:
+    """Each method in HOOKS implements one hook."""
+
+    def __init__(self, machines):
+        self.machines, self.admin = machines, machines["admin"]
+        self.outputs = {}  # of the latest block, by machine name
+        # The configuration file outranks this variable, so the manual can still raise the quota.
+        for name in MEMBERS:
+            (machines[name].root / "etc/default/raftd").write_text(
+                f"ETCD_QUOTA_BACKEND_BYTES={SMALL_QUOTA}\n", encoding="utf-8")
+
+    def output(self, *texts):
+        """Checks that the preceding block printed each text, on every machine that ran it."""
+        if not texts or not self.outputs:
+            raise Failure("this hook needs a preceding block and the text to look for")
+        for name, output in self.outputs.items():
+            for text in texts:
+                if text not in output:
+                    raise Failure(f"'{text}' is missing from the output on {name}:\n{output}")
+
+    def fill_quota(self):
+        (self.admin.home / "value").write_bytes(b"x" * VALUE_SIZE)
+        for index in range(2 * SMALL_QUOTA // VALUE_SIZE):
+            result = self.admin.attempt(f"etcdctl put /app/old/{index} < value")
+            if "database space exceeded" in result.output:
+                break
+        else:
+            raise Failure(f"the store did not reach its quota. Last output:\n{result.output}")
+        for name in MEMBERS:  # a member may not have applied the alarm yet
+            self.machines[name].run("curl -sS http://127.0.0.1:2381/health | grep NOSPACE",
+                                    repeat=True)
+
+    def quota_raised(self):
+        for name in MEMBERS:
+            metrics = self.machines[name].run("curl -fsS http://127.0.0.1:2381/metrics")
+            values = re.findall(r"^etcd_server_quota_backend_bytes (\S+)$", metrics, re.MULTILINE)
+            if [float(value) for value in values] != [2**32]:
+                raise Failure(f"the quota on {name} is {values}, not 4 GiB")
+
+    def delete_data(self):
+        self.admin.run("etcdctl del /app/greeting | grep -x 1")
+
+    def kill_infra3(self):
+        self.machines["infra3"].systemd.kill()
+
+    def kill_infra2_infra3(self):
+        self.machines["infra2"].systemd.kill()
+        self.kill_infra3()
+
+    def start_etcd(self):
+        """Starts an etcd with mutual TLS and a CA of its own, and writes keys under /config/."""
+        host = self.machines["etcd"]
+        client, peer = "https://etcd.example.com:2379", "http://etcd.example.com:2380"
+        self.admin.run(f"raftd certs etcd-certs {HOSTS['etcd']}")
+        shutil.copytree(self.admin.home / "etcd-certs", host.home / "certs")
+        (host.home / "etcd").symlink_to(os.path.abspath(find_etcd()))
+        host.run(f"./etcd --listen-client-urls {client} --advertise-client-urls {client}"
+                 f" --listen-peer-urls {peer} --initial-advertise-peer-urls {peer}"
+                 f" --initial-cluster default={peer} --client-cert-auth"
+                 " --trusted-ca-file certs/ca.crt --cert-file certs/member.crt"
+                 " --key-file certs/member.key &")
+        for key in ("color", "size", "nested/limit"):
+            self.admin.run(
+                f"ETCDCTL_ENDPOINTS={client} ETCDCTL_CACERT=etcd-certs/ca.crt"
+                " ETCDCTL_CERT=etcd-certs/root.crt ETCDCTL_KEY=etcd-certs/root.key"
+                f" etcdctl put /config/{key} value-of-{key}", repeat=True)
+
+    def keys_copied(self):
+        """The page's own comparison would also pass if both of its files were empty."""
+        self.admin.run("etcdctl get /config/nested/limit | grep -x value-of-nested/limit")
+
+
+HOOKS = {
+    "output": Hooks.output,
+    "fill-quota": Hooks.fill_quota,
+    "quota-raised": Hooks.quota_raised,
+    "delete-data": Hooks.delete_data,
+    "kill-infra3": Hooks.kill_infra3,
+    "kill-infra2-infra3": Hooks.kill_infra2_infra3,
+    "start-etcd": Hooks.start_etcd,
+    "keys-copied": Hooks.keys_copied,
+}
