@@ -11,6 +11,7 @@ from manual.pages import MEMBERS
 
 SMALL_QUOTA = 4 * 2**20
 VALUE_SIZE = 2**18
+PERMANENT_KEYS = ["/config/color", "/config/nested/limit", "/config/size"]
 
 
 class Hooks:
@@ -74,15 +75,18 @@ class Hooks:
                  f" --initial-cluster default={peer} --client-cert-auth"
                  " --trusted-ca-file certs/ca.crt --cert-file certs/member.crt"
                  " --key-file certs/member.key &")
-        for key in ("color", "size", "nested/limit"):
-            self.admin.run(
-                f"ETCDCTL_ENDPOINTS={client} ETCDCTL_CACERT=etcd-certs/ca.crt"
-                " ETCDCTL_CERT=etcd-certs/root.crt ETCDCTL_KEY=etcd-certs/root.key"
-                f" etcdctl put /config/{key} value-of-{key}", repeat=True)
+        etcdctl = (f"ETCDCTL_ENDPOINTS={client} ETCDCTL_CACERT=etcd-certs/ca.crt"
+                   " ETCDCTL_CERT=etcd-certs/root.crt ETCDCTL_KEY=etcd-certs/root.key etcdctl")
+        for key in PERMANENT_KEYS:
+            self.admin.run(f"{etcdctl} put {key} value", repeat=True)
+        lease = self.admin.run(f"{etcdctl} lease grant 3600").split()[1]
+        self.admin.run(f"{etcdctl} put /config/leased value --lease {lease}")
 
     def keys_copied(self):
-        """The page's own comparison would also pass if both of its files were empty."""
-        self.admin.run("etcdctl get /config/nested/limit | grep -x value-of-nested/limit")
+        """Checks that raftd has etcd's keys, except for the one with a lease."""
+        keys = self.admin.run("etcdctl get --prefix /config/ --keys-only").split()
+        if keys != PERMANENT_KEYS:
+            raise Failure(f"raftd has the keys {keys}, not {PERMANENT_KEYS}")
 
 
 HOOKS = {

@@ -5,6 +5,7 @@ import os
 import shlex
 import signal
 import socket
+import subprocess
 import time
 from dataclasses import dataclass
 
@@ -40,6 +41,23 @@ class Result:
     output: str  # standard output and standard error
 
 
+def with_status_checks(script):
+    """Adds a check after each top-level command that contains &&. Without one, a failure of `a`
+    in `a && b` would go unnoticed, because it does not trigger the ERR trap."""
+    if "&&" not in script:
+        return script
+    checked = command = ""
+    for line in script.splitlines():
+        command += line + "\n"
+        # bash -n reports an incomplete command, including an open here-document, on stderr.
+        if line.endswith("\\") or subprocess.run(["bash", "-n", "-c", command],
+                                                 capture_output=True, check=False).stderr:
+            continue
+        checked += command + ("(exit $?)\n" if "&&" in command else "")
+        command = ""
+    return checked + command
+
+
 class Shell:
     def __init__(self, spawn, files, stand_ins):
         """`files` is a directory for the shell's own use. `stand_ins` maps command names to
@@ -67,7 +85,7 @@ class Shell:
     def run(self, script, interrupt_after=None):
         """Runs a script up to its first failing command. If `interrupt_after` is given, sends
         SIGINT as soon as the output contains that text."""
-        (self.files / "block").write_text(script, encoding="utf-8")
+        (self.files / "block").write_text(with_status_checks(script), encoding="utf-8")
         self.offset = self.log.stat().st_size
         self.socket.sendall(b"run\n")
         deadline = time.monotonic() + TIMEOUT
