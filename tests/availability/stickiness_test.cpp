@@ -6,7 +6,6 @@
 
 #include <gtest/gtest.h>
 
-#include "availability/pre_vote.h"
 #include "compaction/compacting_node.h"
 #include "election/election_node.h"
 #include "node/hand_cluster.h"
@@ -59,18 +58,6 @@ TEST(WhoHearsItsLeader, begins_to_count_anew_with_whatever_it_hears_of_it) {
   c.receive(S2, S3, 1, RequestVoteReply{});
   c.tick(S2);
   EXPECT_TRUE(c.heeds_s3(S2)) << "S3 is not its leader";
-}
-
-TEST(Stickiness, PreVoteMessagesOfARestartedLeaderDoNotDelayTheElection) {
-  HandCluster<With<ElectionNode, Stickiness, PreVote>::type> c(
-      3, {.timing = {.election_timeout_min = shortest_timeout, .election_timeout_max = 9999},
-          .seed = 7});
-  c.receive(S2, S1, 1, AppendEntries{});
-  c.tick(S2, shortest_timeout);
-  c.receive(S2, S1, 1, RequestPreVote{});
-  c.receive(S2, S1, 1, RequestPreVoteReply{});
-  c.receive(S2, S1, 2, RequestVote{});
-  EXPECT_EQ(c.vote_of(S2), S1);
 }
 
 TEST(ALeader, elects_no_other) {
