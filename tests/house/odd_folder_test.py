@@ -10,7 +10,7 @@ import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-ROOMS = ("code", "chapters", "docs", "exercises", "tests")
+ROOMS = ("code", "chapters", "docs", "examples", "exercises", "tests")
 
 
 class OddFolder(unittest.TestCase):
