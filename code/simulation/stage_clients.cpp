@@ -130,7 +130,10 @@ void Stage::reply(const Reply& reply) {
     event.text = executed->result;
   } else if (const auto* refused = std::get_if<Refused>(&reply.outcome)) {
     event.kind = ClientEvent::Kind::refused;
-    event.leader = refused->leader;
+    // A busy leader names itself. Without network delay, an immediate retry would never end.
+    const bool spins = refused->why != Refusal::not_leader &&
+                       network_.model().treatment_of_clients().delay_max == VirtualTime{0};
+    if (!spins) event.leader = refused->leader;
   } else {
     return;
   }
@@ -159,7 +162,10 @@ void Stage::return_to(std::uint32_t client, std::uint64_t number, OperationOutco
                                        outcome == OperationOutcome::ok ? trace::Outcome::ok
                                                                        : trace::Outcome::unknown,
                                        result});
-  schedule({.due = now_ + clients_[client - 1].thinking_time(), .client = client});
+  VirtualTime next = now_ + clients_[client - 1].thinking_time();
+  // Without any delay, the client would repeat operations forever at this instant.
+  if (next == operation.called) next += std::chrono::milliseconds(1);
+  schedule({.due = next, .client = client});
 }
 
 // ---- by hand
