@@ -10,21 +10,8 @@ namespace {
 constexpr std::pair<std::string_view, std::string_view> released_wording[] = {
     {"checksum mismatch (the last valid batch",
      "these bytes were written otherwise (the last whole batch"},
-    {"may have lost votes or acknowledged entries, so it must not rejoin as it is. Remove it from "
-     "the cluster and add it as a new member with an empty directory, or restore an intact copy of "
-     "this directory made after the member last ran",
-     "may have forgotten what it promised, and must not vote again: remove it from the cluster and "
-     "add it anew with an empty directory, or put back a copy of this directory that was made "
-     "since the member stopped"},
-    {"Fix the disk or the file permissions, and restart",
-     "Mend the disk or the rights to it, and start again"},
-    {"Start each member with its own data directory",
-     "Give each member the directory that is its own"},
-    {"with a release that supports that version", "with a program of that version"},
     {"unexpected file: not part of a write-ahead log or a snapshot",
      "this file is no part of a write-ahead log, and no snapshot"},
-    {"Check that this is the right directory. If it is, move the file elsewhere and restart",
-     "Is this the right directory? If it is, move the file out of it and start again"},
     {"is missing, but later segments exist", "is missing, and later ones are there"},
     {"this segment has no valid batch, but a later segment exists",
      "no whole batch stands here, and a later segment is there"},
@@ -37,8 +24,6 @@ constexpr std::pair<std::string_view, std::string_view> released_wording[] = {
     {"its index does not match its file name", "it is another snapshot"},
     {"this snapshot is intact, but this program cannot decode its state",
      "this snapshot is whole, and its state is none that this program can take up"},
-    {"Use the release that wrote it, or a newer one",
-     "Start the program that has made it, or a later one"},
     {"this log is intact, but its contents are invalid for this cluster",
      "this log is whole, and no server of this cluster can have written it"},
     {"unexpected data after the last record", "something stands behind the last record"},
