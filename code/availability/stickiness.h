@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <tuple>
+#include <type_traits>
 
 #include "election/election.h"
 #include "node/events.h"
@@ -33,7 +34,10 @@ struct Stickiness {
 
   template <class M>
   void on(const Current<M>& message, auto& node) {
-    if (silence > 0 && message.from == node.known_leader()) silence = 0;
+    // A server that takes part in a pre-vote is no longer the leader.
+    if constexpr (!std::is_same_v<M, RequestPreVote> && !std::is_same_v<M, RequestPreVoteReply>) {
+      if (silence > 0 && message.from == node.known_leader()) silence = 0;
+    }
   }
 
   // It may have heard its leader a moment before it crashed.

@@ -52,6 +52,15 @@ TEST(AServerThatIsCutOff, points_nobody_to_the_leader_that_it_does_not_hear) {
   EXPECT_EQ(c.node(S3).known_leader(), std::nullopt);
 }
 
+TEST(PreVote, MessagesOfARestartedLeaderDoNotDelayTheElection) {
+  S1IsHeard c;
+  c.miss_leader({S2});
+  c.receive(S2, S1, 1, RequestPreVote{});
+  c.receive(S2, S1, 1, RequestPreVoteReply{});
+  c.receive(S2, S1, 2, RequestVote{});
+  EXPECT_EQ(c.term_of(S2), 2u) << "S2 ignored the vote request";
+}
+
 TEST(AServerThatAsks, stands_as_soon_as_a_majority_would_vote_for_it) {
   S1IsHeard c;
   c.crash(S1);
