@@ -66,7 +66,7 @@ std::vector<Bug> bugs_of_availability() {
                    "replaced a durable one as durable too.",
            .origin = "etcd-io/raft's test async_storage_writes_append_aba_race",
            .breaks = {"liveness", "Leader Completeness"},
-           .seeds = 4}),
+           .seeds = 8}),
       available<NothingIsLost>(
           {.name = "nothing-is-lost",
            .parts = {"NothingIsLost"},
@@ -110,7 +110,7 @@ std::vector<Bug> bugs_of_availability() {
                                         "has caught up, so the target cannot win the election.",
                                 .origin = "databendlabs/openraft#1805, databendlabs/openraft#2088",
                                 .breaks = {"liveness"},
-                                .seeds = 13}),
+                                .seeds = 14}),
       available<HandsOverForEver>(
           {.name = "hands-over-for-ever",
            .parts = {"HandsOverForEver"},

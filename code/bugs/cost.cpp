@@ -39,7 +39,7 @@ std::vector<Bug> bugs_of_cost() {
            .does = "The leader keeps sending a corrupt snapshot, which the follower keeps "
                    "rejecting.",
            .origin = "a follower must return to log replication (paper section 7)",
-           .seeds = 5}),
+           .seeds = 22}),
       cost_bug<ResendsAfterTwoHeartbeats>(
           {.name = "resends-after-two-heartbeats",
            .parts = {"ResendsAfterTwoHeartbeats"},

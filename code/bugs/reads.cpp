@@ -76,14 +76,14 @@ std::vector<Bug> bugs_of_reads() {
                                           "instead of when it sent the requests.",
                                   .origin = "hashicorp/raft#108; compare deventlab/d-engine#401",
                                   .breaks = {"linearizability"},
-                                  .seeds = 27}),
+                                  .seeds = 8}),
       of_leases<LeaseWithoutMargin>({.name = "lease-without-margin",
                                      .parts = {"LeaseWithoutMargin"},
                                      .does = "A lease lasts a full election timeout on the "
                                              "leader's clock, with no margin for clock drift.",
                                      .origin = "etcd-io/etcd#6005, tikv/tikv#1127",
                                      .breaks = {"linearizability"},
-                                     .seeds = 12}),
+                                     .seeds = 37}),
   };
 }
 
