@@ -51,7 +51,7 @@ std::vector<Bug> bugs_of_availability() {
                                            "leader itself can help to elect a rival.",
                                    .origin = "baidu/braft#463",
                                    .breaks = {"liveness"},
-                                   .seeds = 3}),
+                                   .seeds = 2}),
       available<CountsUnwritten>({.name = "counts-unwritten",
                                   .parts = {"CountsUnwritten"},
                                   .does = "With the parallel write, a leader counts its own copy "
@@ -118,7 +118,7 @@ std::vector<Bug> bugs_of_availability() {
                    "if the target does not take over.",
            .origin = "databendlabs/openraft#1747",
            .breaks = {"liveness"},
-           .seeds = 62}),
+           .seeds = 17}),
       available<LeaseOutlivesTransfer>(
           {.name = "lease-outlives-transfer",
            .parts = {"LeaseOutlivesTransfer"},

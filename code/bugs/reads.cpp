@@ -69,7 +69,7 @@ std::vector<Bug> bugs_of_reads() {
                "A leader serves lease reads until it steps down, even after its lease has expired.",
            .origin = "sofastack/sofa-jraft#25",
            .breaks = {"linearizability"},
-           .seeds = 7}),
+           .seeds = 4}),
       of_leases<LeaseFromAnswer>({.name = "lease-from-answer",
                                   .parts = {"LeaseFromAnswer"},
                                   .does = "A leader starts its lease when the replies arrive, "
