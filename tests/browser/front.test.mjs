@@ -31,11 +31,12 @@ const scene = (name, options, visitor) =>
   );
 /** Lets the page's clock run ahead until the trial is in this state. */
 async function until(page, state) {
-  for (let step = 0; step < 300; step++) {
+  // Playback advances by at most 100 ms per frame, however far the clock jumps.
+  for (let step = 0; step < 1800; step++) {
     if ((await page.locator(`.raft-trial.${state}`).count()) > 0) return;
-    await page.clock.fastForward(200);
+    await page.clock.fastForward(100);
   }
-  assert.fail(`not ${state} within a minute`);
+  assert.fail(`not ${state} within three minutes`);
 }
 const over = (page) => until(page, 'is-over');
 
