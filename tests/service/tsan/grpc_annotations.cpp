@@ -5,6 +5,7 @@
 #include <absl/synchronization/mutex.h>
 #include <dlfcn.h>
 #include <grpc/grpc.h>
+#include <grpcpp/support/server_callback.h>
 
 #include <cstddef>
 
@@ -51,4 +52,11 @@ grpc_event grpc_completion_queue_next(grpc_completion_queue* cq, gpr_timespec de
   const grpc_event event = next(cq, deadline, reserved);
   if (event.type == GRPC_OP_COMPLETE) __tsan_acquire(event.tag);
   return event;
+}
+
+// A call's callbacks happen before its OnDone, also if the library drops the last reference.
+void grpc::internal::ServerCallbackCall::ScheduleOnDone(bool inline_ondone) {
+  static const auto schedule = wrapped<void(ServerCallbackCall*, bool)>();
+  __tsan_acquire(&callbacks_outstanding_);
+  schedule(this, inline_ondone);
 }
