@@ -110,7 +110,7 @@ std::vector<Bug> bugs_of_availability() {
                                         "has caught up, so the target cannot win the election.",
                                 .origin = "databendlabs/openraft#1805, databendlabs/openraft#2088",
                                 .breaks = {"liveness"},
-                                .seeds = 14}),
+                                .seeds = 26}),
       available<HandsOverForEver>(
           {.name = "hands-over-for-ever",
            .parts = {"HandsOverForEver"},

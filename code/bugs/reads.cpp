@@ -31,7 +31,7 @@ std::vector<Bug> bugs_of_reads() {
                    "when its commit index may still be out of date.",
            .origin = "etcd-io/etcd#7331",
            .breaks = {"linearizability"},
-           .seeds = 28}),
+           .seeds = 79}),
       of_reads<FollowerReadsItsOwn>(
           {.name = "follower-reads-its-own",
            .parts = {"FollowerReadsItsOwn"},
