@@ -311,7 +311,8 @@ std::expected<Options, std::string> make_options(Config& config) {
 
   set_times(config, member);
   const auto ticks = [&](std::chrono::milliseconds time) -> std::uint64_t {
-    return time.count() == 0 ? 0 : std::max<std::uint64_t>(1, time / member.tick);
+    const auto whole = static_cast<std::uint64_t>(time / member.tick);
+    return time.count() == 0 ? 0 : std::max<std::uint64_t>(1, whole);
   };
   member.directory = config.data_dir;
   member.trace = config.trace;
