@@ -95,11 +95,12 @@ void ClientCall::record(const grpc::Status& status) {
   if (series_ != nullptr) finished_ = Clock::now();
   if (status.ok() || !log_enabled(Gravity::debug)) return;
   log_line(Gravity::debug, fmt::format("request {} from {} failed with {}: {}", method_, peer(),
-                                       grpc_code_names.at(code_), status.error_message()));
+                                       grpc_code_names.at(static_cast<std::size_t>(code_)),
+                                       status.error_message()));
 }
 
 ClientCall::~ClientCall() {
-  if (series_ != nullptr) series_->handled(code_, finished_ - started_);
+  if (series_ != nullptr) series_->handled(static_cast<std::size_t>(code_), finished_ - started_);
   if (connection_.empty()) return;
   const bool canceled = over_network_ && IsCancelled();
   const std::lock_guard lock(all_.mutex_);
