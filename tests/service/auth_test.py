@@ -421,13 +421,16 @@ class SimpleTokens(unittest.TestCase):
 class TheFirstUser(unittest.TestCase):
     """`raftd enable-auth`, for who begins with a cluster that believes everybody."""
 
-    def test_a_password_in_the_file_may_contain_spaces(self):
+    def start(self):
         folder = tempfile.mkdtemp()
         self.addCleanup(shutil.rmtree, folder)
         cluster = Cluster(RAFTD, folder, "--bcrypt-cost", "4")
         self.addCleanup(cluster.stop, signal.SIGKILL)
         cluster.start()
-        file = os.path.join(folder, "root.password")
+        return cluster, os.path.join(folder, "root.password")
+
+    def test_a_password_in_the_file_may_contain_spaces(self):
+        cluster, file = self.start()
         with open(file, "wb") as out:
             out.write(b"\xef\xbb\xbfcorrect horse battery\r\n")
         subprocess.run([RAFTD, "enable-auth", file, "--endpoint", cluster.members[0].client_url],
@@ -436,12 +439,7 @@ class TheFirstUser(unittest.TestCase):
         self.assertEqual(Guarded.ask_at(cluster.members[0], "/v3/auth/authenticate", root)[0], 200)
 
     def test_root_has_a_password_that_is_shown_once_and_kept(self):
-        folder = tempfile.mkdtemp()
-        self.addCleanup(shutil.rmtree, folder)
-        cluster = Cluster(RAFTD, folder, "--bcrypt-cost", "4")
-        self.addCleanup(cluster.stop, signal.SIGKILL)
-        cluster.start()
-        file = os.path.join(folder, "root.password")
+        cluster, file = self.start()
 
         def enable_auth():
             return subprocess.run(
