@@ -14,13 +14,11 @@
 
 #include "member_sim/request_words.h"
 #include "member_sim/workloads.h"
-#include "scenario/shrink.h"
 
 namespace raft::member_sim {
 namespace {
 
 constexpr std::chrono::seconds max_recovery{40};
-constexpr std::size_t max_shrink_trials = 1000;
 
 SavedState state_with_auth() {
   const std::array<security::UsersRequest, 4> requests{
@@ -179,24 +177,6 @@ Report run_plan(const Plan& plan, const RunOptions& options) {
   Run(plan, report).perform();
   disabled_rule = {};
   return report;
-}
-
-Plan shrink_plan(const Plan& plan, const Bug* bug, const Failure& failure) {
-  const auto with_steps = [&](const std::vector<std::size_t>& kept) {
-    Plan shorter = plan;
-    shorter.steps.clear();
-    for (const std::size_t index : kept) shorter.steps.push_back(plan.steps[index]);
-    return shorter;
-  };
-  const auto still_fails = [&](const std::vector<std::size_t>& kept) {
-    const Report report = run_plan(with_steps(kept), {bug});
-    return report.failure && report.failure->guarantee == failure.guarantee;
-  };
-  std::vector<std::size_t> steps;
-  for (std::size_t i = 0; i < plan.steps.size() && plan.steps[i].at <= failure.at; ++i) {
-    steps.push_back(i);
-  }
-  return with_steps(shrink(std::move(steps), still_fails, max_shrink_trials));
 }
 
 }  // namespace raft::member_sim

@@ -17,7 +17,8 @@ struct RunOptions {
 /// It stops at the first violation. Runs on different threads are independent.
 Report run_plan(const Plan& plan, const RunOptions& options = {});
 
-/// Leaves out steps for as long as the plan still violates the same guarantee.
+/// Leaves out steps for as long as the plan still violates the same guarantee. The result may have
+/// another seed for the cluster's delays. The same arguments give the same result.
 Plan shrink_plan(const Plan& plan, const Bug* bug, const Failure& failure);
 
 }  // namespace raft::member_sim

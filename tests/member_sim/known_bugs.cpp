@@ -26,7 +26,7 @@ TEST_P(AKnownBug, IsFoundByRandomRunsAndShrinksToAPlanThatPassesWithoutIt) {
   ASSERT_EQ(name_of(result.failure->guarantee), name_of(bug.violates)) << result.failure->detail;
 
   const Plan shrunk = shrink_plan(generate_plan(result.failed_seed), &bug, *result.failure);
-  EXPECT_LE(shrunk.steps.size(), 40u);
+  EXPECT_LE(shrunk.steps.size(), 15u);
   EXPECT_EQ(run_plan(shrunk, {&bug}).failure.value().guarantee, bug.violates);
   EXPECT_FALSE(run_plan(shrunk).failure);
 }
