@@ -88,8 +88,9 @@ struct Compaction {
 
   /// What describe() says, if a snapshot can be made of that state now.
   std::optional<Snapshot> snapshot_after(LogIndex executed, const auto& node) const {
-    const bool can =
-        !snapshot_in_use() && executed >= node.log.start() && knows_members_at(executed, node);
+    // A node with a bug may have discarded applied entries. The checkers report that.
+    const bool in_log = executed >= node.log.start() && executed <= node.log.last_index();
+    const bool can = !snapshot_in_use() && in_log && knows_members_at(executed, node);
     return can ? std::optional(node.describe(executed, node)) : std::nullopt;
   }
 

@@ -83,6 +83,11 @@ class Campaign(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
         self.assertIn("--bug vote-not-saved", done.stdout)
 
+    def test_shrinking_survives_a_node_that_discards_applied_entries(self):
+        done = self.raft("campaign", "--bug", "snapshot-ends-log", "--first", "427", "--seeds", "1")
+        self.assertEqual(done.returncode, 1, done.stderr)
+        self.assertIn("raft run campaign-427.raft --bug snapshot-ends-log", done.stdout)
+
     def test_a_failure_without_a_broken_invariant_is_told_as_what_it_is(self):
         done = self.raft("campaign", "--bug", "refuses-equal-logs", "--seeds", "1")
         self.assertEqual(done.returncode, 1)
