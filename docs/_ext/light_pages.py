@@ -7,7 +7,8 @@ import re
 
 UNUSED = re.compile(r"_static/(jquery|underscore|_sphinx_javascript_frameworks_compat)\.js")
 PLAIN = re.compile(r'<span class="(?:w|n|p|o|nf|nb|fm|nv)">([^<]*)</span>')
-LINK = re.compile(r'class="pre"(?=>S\d+-&gt;S\d+<)')  # a line would break at its hyphen
+# A line would break at a hyphen in S1->S2 or in a flag. Longer flags must break, to fit a phone.
+LINK = re.compile(r'class="pre"(?=>(S\d+-&gt;S\d+|--[\w-]{1,28})<)')
 
 
 def on_page(app, pagename, templatename, context, doctree):
