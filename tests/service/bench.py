@@ -1,11 +1,10 @@
 #!/usr/bin/python3
-"""How fast three members are that keep what they are told on this disk; and, where etcd is
-installed, three of etcd's beside them.
+"""Benchmarks a three-member raftd cluster and, if etcd is installed, an etcd cluster beside it.
 
-Each client waits for its answer before it asks again, and all ask the leader. The clients are light
-(tests/service/load/): those of gRPC would take more of the processor than the members do, and hide
-what is to be measured. The two clusters take short turns, so that whatever else this machine does
-troubles both. Shown are the medians of the turns, and of the ratios of neighbouring turns.
+Each client sends its requests to the leader, one at a time. The clients (tests/service/load/) are
+minimal, because gRPC clients would use more CPU than the members. The two clusters take short
+turns, so that other load on the machine affects both. The tables show the median of the turns, and
+the median of the ratios of adjacent turns.
 
 With --metrics-cost, the second cluster is raftd without instrumentation instead of etcd, and the
 first one is scraped once a second.
@@ -154,25 +153,25 @@ def scrape_forever(cluster):
 
 # ---- what is shown of it
 
-COLUMNS = {"a second": "{:9,.0f}", "p50": "{:8.2f}", "p99": "{:8.2f}", "CPU": "{:6.0f}"}
+COLUMNS = {"req/s": "{:9,.0f}", "p50": "{:8.2f}", "p99": "{:8.2f}", "CPU": "{:6.0f}"}
 # By its name: what it is, its columns, and its lines with what measures them.
 TABLES = {
     "idle": ("memory of a member", {"MiB": "{:9.0f}"}, {"at the start": memory}),
-    **{name: (title, COLUMNS, {f"{count:,} at once": functools.partial(ask, name, count)
+    **{name: (title, COLUMNS, {f"clients: {count:,}": functools.partial(ask, name, count)
                                for count in counts})
        for name, title, counts in (
            ("puts", "puts of 256 bytes", (1, 10, 100, 1000)),
            ("reads", "linearizable reads", (1, 10, 100, 1000)),
            ("serializable", "serializable reads", (1, 10, 100, 1000)),
            ("leases", "leases and their keys", (100,)),
-           ("watches", "watchers told", (1000,)))},
+           ("watches", "watch events", (1000,)))},
     "filled": ("memory of a member", {"MiB": "{:9.0f}"}, {"300,000 puts": fill}),
     "failover": ("the leader is killed", {"seconds": "{:9.2f}"}, {"until a write": failover}),
     "million": ("all keys at once", {"seconds": "{:9.2f}", "elections": "{:10.0f}",
                                      "longest put": "{:12.1f}"},
                 {step: functools.partial(million, step)
                  for step in ("fill", "read", "delete", "compact")}),
-    "overwrites": ("puts to 1,000 keys", {"a second": "{:9,.0f}", "peak MiB": "{:10.0f}",
+    "overwrites": ("puts to 1,000 keys", {"req/s": "{:9,.0f}", "peak MiB": "{:10.0f}",
                                           "disk MiB": "{:10.0f}"},
                    {f"up to {step / OVERWRITE_STEPS:.0%}": overwrite
                     for step in range(1, OVERWRITE_STEPS + 1)})}
@@ -222,8 +221,9 @@ def show(table, clusters, turns):
 def main():
     """Whatever happens, no member is left running."""
     parser = argparse.ArgumentParser(prog="./learn bench service")
-    parser.add_argument("what", nargs="*", help=", ".join(TABLES) + "; or all but the last four")
-    parser.add_argument("--turns", type=int, default=5, help="how often each is measured")
+    parser.add_argument("what", nargs="*",
+                        help=", ".join(TABLES) + " (default: all but the last four)")
+    parser.add_argument("--turns", type=int, default=5, help="measurements per row (default: 5)")
     parser.add_argument("--keys", type=int, default=1_000_000, help="number of keys for 'million'")
     parser.add_argument("--puts", type=int, default=10_000_000,
                         help="number of puts for 'overwrites'")
@@ -231,7 +231,7 @@ def main():
                         help="compare with raftd --metrics minimal instead of etcd")
     typed = parser.parse_args(namespace=OPTIONS)
     if unknown := set(typed.what) - set(TABLES):
-        parser.error(f"there is no '{unknown.pop()}', but {', '.join(TABLES)}")
+        parser.error(f"unknown benchmark '{unknown.pop()}'; choose from {', '.join(TABLES)}")
     tables = typed.what or [name for name in TABLES if name not in SLOW]
     folder = tempfile.mkdtemp(dir=PROGRAMS)
     raftd = os.path.join(PROGRAMS, "raftd")
@@ -245,7 +245,7 @@ def main():
         os.mkdir(os.path.join(folder, "etcd"))
         clusters["etcd"] = Etcd(etcd, os.path.join(folder, "etcd"))
     else:
-        print("There is no etcd to compare with: it is in the package etcd-server.")
+        print("etcd is not installed (package etcd-server), so there is no comparison.")
     turns = sum(len(TABLES[name][2]) for name in tables) * typed.turns * len(clusters)
     print(f"p50, p99 and the longest put are in milliseconds; CPU is what a request costs all "
           f"members,\nin microseconds.\nThis takes {max(turns * SECONDS * 1.3 / 60, 1):.0f} min"
