@@ -78,7 +78,16 @@ int connect(int socket, __CONST_SOCKADDR_ARG to, socklen_t size) {
 }
 
 int clock_gettime(clockid_t which, struct timespec* now) {
+  // dlsym() may free memory, and ASan's allocator then reads the clock. That call must not
+  // enter dlsym() again.
+  static __thread volatile int in_dlsym __attribute__((tls_model("initial-exec")));
+  if (in_dlsym) {
+    *now = (struct timespec){0};
+    return 0;
+  }
+  in_dlsym = 1;
   FIND_REAL(clock_gettime);
+  in_dlsym = 0;
   const int result = real(which, now);
   if (which == CLOCK_REALTIME) now->tv_sec += knobs->seconds_ahead;
   return result;
