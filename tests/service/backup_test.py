@@ -7,6 +7,7 @@
 import os
 import shutil
 import signal
+import struct
 import subprocess
 import sys
 import time
@@ -147,6 +148,27 @@ class TheMajorityIsLost(ACluster):
         self.assertEqual(len(b.call("/v3/cluster/member/list")["members"]), 1)
         self.assertEqual(len(self.values(b)[0]), 101)
         self.assertEqual(len(self.values(a)[0]), 100)
+
+    def test_the_survivor_records_the_incarnation_of_a_new_member(self):
+        # With the lowest ID as the survivor, new members get lower IDs than the lost ones had.
+        ids = {name: int(row[0], 16) for name, row in self.cluster.list().items()}
+        survivor = min(self.cluster.members, key=lambda member: ids[member.name])
+        for name in ids.keys() - {survivor.name}:
+            survivor.wait_until_it_says(f"connected to {name}")
+        self.cluster.stop()
+        self.cluster.members = [survivor]
+        survivor.command.append("--force-new-cluster")
+        survivor.start()
+        survivor.wait_until_it_says("serving HTTP")
+        added = self.cluster.add("d")
+        added.start()
+        self.cluster.leader()
+        self.values(added)
+
+        path = os.path.join(self.cluster.folder, survivor.name + ".raft", "incarnations")
+        with open(path, "rb") as file:
+            recorded = {member for _, member, _ in struct.iter_unpack("<BQQ", file.read()[4:])}
+        self.assertEqual(recorded, {int(row[0], 16) for row in self.cluster.list().values()})
 
     def test_where_nothing_is_left_nothing_is_begun(self):
         member = self.cluster.members[0]

@@ -125,7 +125,8 @@ std::optional<Mismatch> check_identity(const DirectoryContents& found, const Inv
   return std::nullopt;
 }
 
-// An entry is never removed, and is replaced only by that of a member with a higher ID.
+// An entry leaves the inventory before it leaves the file, and is replaced only by that of a
+// member with a higher ID.
 std::optional<Mismatch> check_incarnations(const Incarnations::Known& known,
                                            const Inventory& inventory) {
   for (const auto& [seat, recorded] : inventory.incarnations) {

@@ -76,6 +76,20 @@ std::expected<Incarnations::Known, std::string> Incarnations::read(const storage
       "with an empty data directory.");
 }
 
+// The inventory goes first, so that it never lists more than the file.
+std::expected<void, std::string> Incarnations::forget_others(ServerId me, storage::FileDisk& disk) {
+  auto known = read(disk);
+  if (!known) return std::unexpected(known.error());
+  if (std::erase_if(*known, [&](const auto& entry) { return entry.first != me; }) == 0) return {};
+  auto inventory = read_inventory(disk);
+  if (!inventory) return std::unexpected(inventory.error());
+  if (*inventory) {
+    (*inventory)->incarnations = *known;
+    if (auto written = write_inventory(**inventory, disk); !written) return written;
+  }
+  return replace_small_file(incarnations_file, encode(*known), disk);
+}
+
 // The inventory follows, so that it never knows more than the file.
 std::expected<void, std::string> Incarnations::keep(ServerId seat, Incarnation incarnation) {
   auto next = known_;

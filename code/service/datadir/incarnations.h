@@ -46,6 +46,9 @@ class Incarnations {
   static std::optional<Known> decode(std::string_view bytes);
   /// Reads the file without changing anything. Empty if there is no such file.
   static std::expected<Known, std::string> read(const storage::FileDisk& disk);
+  /// Keeps only the entry of `me`. A new cluster may give a slot to a member with a lower ID than
+  /// the one recorded for it, and admit() would not record that member.
+  static std::expected<void, std::string> forget_others(ServerId me, storage::FileDisk& disk);
 
   /// To be called before the folder of the log is made.
   /// @param disk  the member's directory

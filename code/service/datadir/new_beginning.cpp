@@ -11,6 +11,7 @@
 #include "membership/configuration.h"
 #include "security/guarded_image.h"
 #include "service/datadir/data_directory.h"
+#include "service/datadir/incarnations.h"
 #include "service/datadir/small_file.h"
 #include "storage/file_disk.h"
 #include "storage/manifest.h"
@@ -140,6 +141,9 @@ std::expected<LeftBehind, std::string> leave_lost_cluster(const MemberSettings& 
     return std::unexpected(begun.error());
   }
   if (auto kept = write_identity(now, *disk); !kept) return std::unexpected(kept.error());
+  if (auto forgotten = Incarnations::forget_others(old.me, *disk); !forgotten) {
+    return std::unexpected(forgotten.error());
+  }
 
   LeftBehind left{.revision = remains->state.store().revision()};
   for (const Roster::Place& place : remains->members.roster.places()) {
