@@ -1,7 +1,8 @@
 """Repeats the compilations of a CMake build with another g++, using -fsyntax-only and -Werror.
 
-Generated sources, the reader's copies in my/ and repeated compilations of the same sources are
-left out. Precompiled headers belong to one compiler, so they are rebuilt in a temporary directory.
+Generated sources, the exercises' generated wrong answers, the reader's copies in my/ and repeated
+compilations of the same sources are left out. Precompiled headers belong to one compiler, so they
+are rebuilt in a temporary directory.
 
 Exit status: 0 no diagnostics, 1 errors or warnings, 2 nothing to check.
 """
@@ -62,7 +63,7 @@ def parse_unit(entry: dict[str, str]) -> Unit:
 
 def select_units(units: list[Unit], build: Path, patterns: list[str]) -> list[Unit]:
     root = Path(__file__).resolve().parents[2]
-    readers_copies = root / "my"
+    left_out = (root / "my", build / "exercises" / "answers")
     selected: dict[object, Unit] = {}
     generating = [u for u in units if any(source.is_relative_to(build) for source in u.sources)]
     covered = {source for unit in units if unit not in generating for source in unit.sources}
@@ -71,7 +72,8 @@ def select_units(units: list[Unit], build: Path, patterns: list[str]) -> list[Un
         if unit in generating and all(source.is_relative_to(build) or source in covered
                                       for source in unit.sources):
             continue
-        if any(path.is_relative_to(readers_copies) for path in unit.include_directories):
+        if any(path.is_relative_to(folder)
+               for path in unit.include_directories for folder in left_out):
             continue
         names = [os.path.relpath(path, root) for path in unit.sources]
         if patterns and not any(text in name for text in patterns for name in names):
