@@ -151,14 +151,23 @@ def lines_of(done):
     return [json.loads(line) for line in done.report.splitlines() if line.endswith("}")]
 
 
+def last_line(done):
+    lines = lines_of(done)
+    return lines[-1] if lines else {}
+
+
+def outcome_of(level, told, printed):
+    """The outcome in a report's last line, which must contain the verdict."""
+    return Outcome(level, told["passed"], told.get("report", "").strip(), told.get("run", ""),
+                   tuple(told.get("scenario", ())), printed,
+                   undecided=told.get("undecided", False), ahead=told.get("ahead", False))
+
+
 def try_level(level, sanitize=False):
     done = call("--level", level.number, sanitize=sanitize)
-    lines = lines_of(done)
-    told = lines[-1] if lines else {}
+    told = last_line(done)
     if "passed" in told:
-        return Outcome(level, told["passed"], told.get("report", "").strip(), told.get("run", ""),
-                       tuple(told.get("scenario", ())), done.printed,
-                       undecided=told.get("undecided", False), ahead=told.get("ahead", False))
+        return outcome_of(level, told, done.printed)
     if done.code == 2:
         raise CannotTell(done.printed.text.strip())
     where = told.get("begins", "startup")

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from itertools import combinations
 
 from look import style, width, wrapped
-from program import Verdict, as_told, known, run_scenario, text_of
+from program import Verdict, as_told, known, perform, run_scenario, text_of
 
 COSTS = ("crash", "pause", "cut", "isolate", "partition")
 FREE = ("restart", "resume", "heal", "run", "note", "expect")
@@ -62,13 +62,13 @@ class World:
                    for server, role in self.roles.items())
 
 
-def verdict(exercise, file):
+def verdict(exercise, file, run=perform):
     mine = text_of(file)
     rules = exercise.game
     refused = refusal(rules, mine)
     if refused:
         return Verdict(False, wrapped(refused))
-    done = run_scenario(mine.rstrip("\n") + f"\nrun {rules['seconds']}s\n", known(file))
+    done = run_scenario(mine.rstrip("\n") + f"\nrun {rules['seconds']}s\n", known(file), run=run)
     if done.code != 0:
         return Verdict(False, as_told(done.said))
     servers = tuple(event["server"] for event in done.of_kind("joined"))

@@ -199,9 +199,9 @@ def make(target, about=""):
     return making.returncode, "".join(said)
 
 
-def run_raft(*words):
+def run_raft(*words, run=perform):
     """The raft program: its exit code, and what it said as a reader of the tutor understands it."""
-    done = perform([RAFT, "run", *words, "--quiet"], OURS, NO_COLOR="1")
+    done = run([RAFT, "run", *words, "--quiet"], OURS, NO_COLOR="1")
     said = done.printed.text
     if done.looped:
         said += "\n" + TOO_SLOW
@@ -240,12 +240,12 @@ def known(file):
     return str(file.relative_to(ROOT)) if file.is_relative_to(ROOT) else file.name
 
 
-def run_scenario(text, known_as, *options):
+def run_scenario(text, known_as, *options, run=perform):
     """Runs the scenario `text`, which the reader knows as the file `known_as`."""
     with tempfile.TemporaryDirectory() as folder:
         file, trace = Path(folder) / "task.raft", Path(folder) / "trace.jsonl"
         file.write_text(text, encoding="utf-8")
-        code, said = run_raft(file, "--trace", trace, *options)
+        code, said = run_raft(file, "--trace", trace, *options, run=run)
         lines = trace.read_text(encoding="utf-8").splitlines() if trace.exists() else []
         said = said.replace(str(file), known_as)
         return Run(code, said.strip(), [json.loads(line) for line in lines[1:]])

@@ -41,8 +41,12 @@ def build(exercise, file, sanitize=False):
             warnings_in(lasting(compiler, target))]
     if ended_early(done):
         says.append(to_look_closer(program, f"./learn exercise run {exercise.number}", sanitize))
-    return Verdict(done.code == 0 and END in done.report, "\n\n".join(filter(None, says)),
+    return Verdict(tests_passed(done), "\n\n".join(filter(None, says)),
                    failed=failed_test(done.report))
+
+
+def tests_passed(done):
+    return done.code == 0 and END in done.report
 
 
 def failed_test(report):
@@ -172,19 +176,19 @@ def warnings_in(said):
 
 # ---- what the raft program judges, as it does in the page (code/tutor)
 
-def judged(exercise, file):
+def judged(exercise, file, run=perform):
     """What it says of an answer or a scenario."""
-    found = ask_the_judge(exercise, text_of(file), known(file))
+    found = ask_the_judge(exercise, text_of(file), known(file), run)
     return Verdict(found["solved"], told(found["remarks"]))
 
 
-def ask_the_judge(exercise, mine, name):
+def ask_the_judge(exercise, mine, name, run=perform):
     """Its verdict on the text `mine`, which the reader knows as the file `name`."""
     facts = exercise.for_the_judge(name) | {"replay": f"./learn run {name}"}
     with tempfile.TemporaryDirectory() as folder:
         request = Path(folder) / "request.json"
         request.write_text(json.dumps({"exercise": facts, "mine": mine}), encoding="utf-8")
-        done = perform([RAFT, "exercise", request], OURS)
+        done = run([RAFT, "exercise", request], OURS)
     if done.looped:
         return {"solved": False, "remarks": [{"kind": "text", "says": TOO_SLOW, "under": []}]}
     if done.code != 0:

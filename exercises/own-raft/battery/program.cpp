@@ -51,6 +51,7 @@ void say(const Json& line) { fmt::print(report(), "{}\n", line.dump()); }
 // Processor time counts, as the machine may have other work. With the compiler's sanitizers all
 // takes longer, and addresses without end.
 void limit(unsigned seconds) {
+  if (std::getenv("OWN_RAFT_KEEP_LIMITS")) return;  // `./learn grade` has set its own
   const bool sanitized = std::getenv("ASAN_OPTIONS") != nullptr;
   const rlim_t most = sanitized ? 10 * seconds : seconds;
   const rlimit work{most, most + 1}, memory{most_memory, most_memory};
@@ -185,7 +186,7 @@ int own_raft_program(int argc, char** argv) {
   if (words.size() == 2 && words[0] == "--drawn") return draw(words[1], node);
   if (words.size() == 1 && words[0] == "--help") {
     fmt::print("{}\n", usage);
-    return exit_bad_input;  // Status 0 is reserved for a run that passed.
+    return exit_good;
   }
   if (words.size() == 1) return run(words[0], "", node);
   if (words.size() == 3 && words[1] == "--trace") {
