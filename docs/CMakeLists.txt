@@ -37,6 +37,7 @@ endif()
 
 # The same as an e-book: `cmake --build --preset release --target book-epub`.
 add_custom_target(book-epub
+  COMMAND ${CMAKE_COMMAND} -E rm -rf ${BOOK}/epub # Sphinx would pack stale files too
   COMMAND ${CMAKE_COMMAND} -E env RAFT_BUILD=${CMAKE_BINARY_DIR}
           sh docs/run-sphinx.sh ${SPHINX} ${BOOK}/epub-doctrees -j 2 -t for_epub -b epub
           . ${BOOK}/epub
@@ -58,3 +59,33 @@ foreach(bound book-epub book-single)
     add_dependencies(${bound} raft-program)
   endif()
 endforeach()
+add_custom_target(book-pdf
+  COMMAND /usr/bin/python3 -B docs/_publish/print_pdf.py ${BOOK}/single/docs/epub.html
+          ${BOOK}/book.pdf
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+  COMMENT "Printing the book to PDF"
+  VERBATIM)
+add_dependencies(book-pdf book-single)
+
+# The publishable site, build/site. Its HTML has its own Sphinx cache, so the local book stays up to
+# date, and is written to an empty folder, because Sphinx never deletes files. assemble_site.py adds
+# the address.
+if(TARGET playground-published)
+  add_custom_target(book-site-html
+    COMMAND ${CMAKE_COMMAND} -E rm -rf ${BOOK}/site-html
+    COMMAND ${CMAKE_COMMAND} -E env --unset=RAFT_BOOK_ADDRESS RAFT_BUILD=${CMAKE_BINARY_DIR}
+            sh docs/run-sphinx.sh ${SPHINX} ${BOOK}/site-doctrees -b html
+            -D playground=${CMAKE_BINARY_DIR}/site-playground . ${BOOK}/site-html
+    COMMAND /usr/bin/python3 tests/house/links.py ${BOOK}/site-html
+    DEPENDS ${BOOK}/doxygen/xml/index.xml
+    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+    COMMENT "Making the site's HTML"
+    VERBATIM)
+  add_dependencies(book-site-html raft-program playground-published)
+  add_custom_target(book-site
+    COMMAND /usr/bin/python3 -B docs/_publish/assemble_site.py ${BOOK} ${CMAKE_BINARY_DIR}/site
+    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+    COMMENT "Assembling the site"
+    VERBATIM)
+  add_dependencies(book-site book-site-html book-pdf book-epub)
+endif()

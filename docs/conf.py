@@ -57,7 +57,7 @@ playground = str(BUILD / "playground") if (BUILD / "playground/playground.html")
 html_theme = "furo"
 html_title = project
 # Where the book will stand, if anybody knows: the picture of a link needs its whole address.
-html_baseurl = os.environ.get("RAFT_BOOK_ADDRESS", "")
+html_baseurl = "" if bound else os.environ.get("RAFT_BOOK_ADDRESS", "")
 html_context = {"address": html_baseurl.rstrip("/")}
 html_static_path = ["_epub"] if for_epub else (
     ["_static"] + repaired(Path(furo.__file__).parent, BOOK / "furo"))

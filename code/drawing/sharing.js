@@ -5,10 +5,14 @@
 
 import { h } from './html.js';
 
+/** The published address of this page if it has one, so that links from a copy work for others. */
+const pageAddress = () =>
+  document.querySelector('link[rel=canonical]')?.href ?? location.href.split('#')[0];
+
 /** Opens the dialog. `fragmentWith(question)` is the end of the address, from its # on. */
 export function share(fragmentWith) {
   const write = () => {
-    address.value = location.href.split('#')[0] + fragmentWith(question.value.trim());
+    address.value = pageAddress() + fragmentWith(question.value.trim());
     said.textContent = '';
   };
   const copy = async (event) => {

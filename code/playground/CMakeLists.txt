@@ -39,39 +39,45 @@ function(wasm_module directory publish) # makes DIRECTORY/raft.wasm
 endfunction()
 wasm_module(${CMAKE_BINARY_DIR}/wasm OFF)
 wasm_module(${CMAKE_BINARY_DIR}/wasm-published ON)
-add_custom_target(playground-published DEPENDS ${CMAKE_BINARY_DIR}/wasm-published/raft.wasm)
-
-option(RAFT_PUBLISH "Make the playground as small as possible, for a public site; slow" OFF)
-if(RAFT_PUBLISH)
-  set(MODULE ${CMAKE_BINARY_DIR}/wasm-published/raft.wasm)
-else()
-  set(MODULE ${CMAKE_BINARY_DIR}/wasm/raft.wasm)
-endif()
 
 file(GLOB SCRIPTS CONFIGURE_DEPENDS *.js *.css ../drawing/*.js ../drawing/*.css ../player/*.js)
-set(BUNDLE ${CMAKE_BINARY_DIR}/playground/bundle)
-add_custom_command(
-  OUTPUT ${BUNDLE}/page.js ${BUNDLE}/page.css ${BUNDLE}/letters.js
-  COMMAND ${ESBUILD} page.js page.css letters=../drawing/letters.js --bundle --minify --format=iife
-    --target=es2022 --charset=utf8 --loader:.woff2=binary --log-level=warning --outdir=${BUNDLE}
-  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
-  DEPENDS ${SCRIPTS}
-  COMMENT "Bundling the playground"
-  VERBATIM)
-
 file(GLOB SCENARIOS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/diagrams/*/*.raft
   ${PROJECT_SOURCE_DIR}/tests/bugs/*.raft)
-add_custom_command(
-  OUTPUT ${PLAYGROUND}/playground.html
-  COMMAND /usr/bin/python3 assemble.py --root ${PROJECT_SOURCE_DIR} --module ${MODULE}
-    --bundle ${BUNDLE} --raft $<TARGET_FILE:raft-program> --output ${PLAYGROUND}
-    $<$<BOOL:${RAFT_PUBLISH}>:--publish>
-  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
-  DEPENDS ${MODULE} ${BUNDLE}/page.js ${BUNDLE}/page.css assemble.py page.html embeds.html
-    presets.json acting.json plain_acting.json ${MODULE_SOURCES} ${SCENARIOS} raft-program
-    ${PROJECT_SOURCE_DIR}/docs/_ext/regions.py ${PROJECT_SOURCE_DIR}/docs/_ext/plain_acting.py
-  COMMENT "Assembling the playground"
-  COMMAND_EXPAND_LISTS VERBATIM)
+function(playground_page directory publish) # makes DIRECTORY/playground.html and DIRECTORY/embed/
+  set(bundle ${directory}/bundle)
+  if(publish)
+    set(module ${CMAKE_BINARY_DIR}/wasm-published/raft.wasm)
+  else()
+    set(module ${CMAKE_BINARY_DIR}/wasm/raft.wasm)
+  endif()
+  add_custom_command(
+    OUTPUT ${bundle}/page.js ${bundle}/page.css ${bundle}/letters.js
+    COMMAND ${ESBUILD} page.js page.css letters=../drawing/letters.js --bundle --minify --format=iife
+      --target=es2022 --charset=utf8 --loader:.woff2=binary --log-level=warning --outdir=${bundle}
+    WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
+    DEPENDS ${SCRIPTS}
+    COMMENT "Bundling the playground"
+    VERBATIM)
+  add_custom_command(
+    OUTPUT ${directory}/playground.html
+    COMMAND /usr/bin/python3 assemble.py --root ${PROJECT_SOURCE_DIR} --module ${module}
+      --bundle ${bundle} --raft $<TARGET_FILE:raft-program> --output ${directory}
+      $<$<BOOL:${publish}>:--publish>
+    WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
+    DEPENDS ${module} ${bundle}/page.js ${bundle}/page.css assemble.py page.html embeds.html
+      presets.json acting.json plain_acting.json ${MODULE_SOURCES} ${SCENARIOS} raft-program
+      ${PROJECT_SOURCE_DIR}/docs/_ext/regions.py ${PROJECT_SOURCE_DIR}/docs/_ext/plain_acting.py
+    COMMENT "Assembling the playground"
+    COMMAND_EXPAND_LISTS VERBATIM)
+endfunction()
+
+# The site's playground has its own directory, so building it leaves the local one up to date.
+playground_page(${CMAKE_BINARY_DIR}/site-playground ON)
+add_custom_target(playground-published
+  DEPENDS ${CMAKE_BINARY_DIR}/site-playground/playground.html)
+
+option(RAFT_PUBLISH "Make the playground as small as possible, for a public site; slow" OFF)
+playground_page(${PLAYGROUND} ${RAFT_PUBLISH})
 add_custom_target(playground ALL DEPENDS ${PLAYGROUND}/playground.html)
 if(RAFT_PUBLISH)
   add_dependencies(playground playground-published) # one target owns the command

@@ -43,6 +43,8 @@ def with_dark_colours(css):
 
 
 def write(path, text):
+    if path.exists() and path.read_text(encoding="utf-8") == text:
+        return  # another Sphinx process may be copying it
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(text, encoding="utf-8")
 

@@ -80,9 +80,9 @@ def in_words(servers):
 def painted(servers, title, words):
     """A picture of 1200 by 630 pixels for sites that cannot draw SVG: the title and the words, and
     the ring beside them."""
-    spots = [(server, 640 + (x - WIDTH / 2) * 0.98, 236 - (y - HEIGHT / 2) * 1.15)
+    spots = [(server, 670 + (x - WIDTH / 2) * 0.98, 236 - (y - HEIGHT / 2) * 1.15)
              for server, x, y in places(servers)]
-    rows = [f'<font point-size="33"><b>{escape(title)}</b></font>', " ",
+    rows = [f'<font point-size="31"><b>{escape(title)}</b></font>', " ",
             *(f'<font point-size="19">{escape(line)}</font>' for line in words)]
     letters = "".join(f'<tr><td width="400" align="text">{row}<br align="left"/></td></tr>'
                       for row in rows)
