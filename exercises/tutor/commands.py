@@ -5,10 +5,11 @@ import shutil
 import time
 
 import own_raft
-from exercise import KINDS, MEDALS, ROOT, chapter_name, set_aside
+from exercise import KINDS, MEDALS, chapter_name, set_aside
 from hints import give_hint, help_with
+from locations import INSTALLED, localized
 from look import page, rule, style, width, working, wrapped
-from program import CannotTell, text_of
+from program import CannotTell, known, text_of
 from setting import give_compile_flags, homes_of_types
 from verdict import verdict
 
@@ -79,7 +80,8 @@ def list_all(exercises, book, _word):
     if now:
         print("\n" + wrapped(f"▸ {now.number} is next. Run './learn exercise start' to see the "
                              "task, or './learn exercise watch' to check it every time you save."))
-    print("\n" + own_raft.line_in_list(book))
+    if not INSTALLED:
+        print("\n" + own_raft.line_in_list(book))
     return 0
 
 
@@ -112,12 +114,12 @@ def show(exercise, keys=False):
     if exercise.kind in ("read", "break"):
         print("\n" + wrapped("The questions are in the file below. Write each answer after the "
                              "`=` at the end of its line."))
-    file = style(str(exercise.mine.relative_to(ROOT)), "bold")
+    file = style(known(exercise.mine), "bold")
     if keys:
         print(f"\nEdit   {file}\nThe tutor checks the file every time you save it.")
     else:
-        print(f"\nEdit   {file}"
-              f"\nCheck  ./learn exercise run {exercise.number}     (or: watch, hint, reset)")
+        command = localized(f"./learn exercise run {exercise.number}")
+        print(f"\nEdit   {file}\nCheck  {command}     (or: watch, hint, reset)")
 
 
 def print_homes(exercise):
@@ -177,7 +179,7 @@ def attempt(exercise, book, exercises, keys=False, sanitize=False):
         print(style("Not yet.", "red", "bold"), f"{exercise.number} {exercise.title}", took)
         print("\n" + found.says)
         command = "press h" if keys else f"run './learn exercise hint {exercise.number}'"
-        print("\n" + style(f"For a hint, {command}.", "dim"))
+        print("\n" + style(localized(f"For a hint, {command}."), "dim"))
         return False
     was_done = is_done(exercise, book)
     book.solved(exercise, found.score)
@@ -285,18 +287,19 @@ def reset(exercises, book, word):
         raise Refused("'reset' needs an exercise, as in './learn exercise reset 2.2'")
     exercise = find(exercises, book, word)
     if exercise.mine.exists():
-        print(f"Your previous file was saved as {set_aside(exercise.mine).relative_to(ROOT)}")
+        print(f"Your previous file was saved as {known(set_aside(exercise.mine))}")
     book.forget(exercise)
     remember(exercise, "")
     copy_starter(exercise)
-    print(f"Exercise {exercise.number} was reset. Edit {exercise.mine.relative_to(ROOT)}")
+    print(f"Exercise {exercise.number} was reset. Edit {known(exercise.mine)}")
     return 0
 
 
 def check(exercises, book, _word):
     """Tries everything that has been started, also the reader's own Raft."""
     begun = [e for e in exercises if e.mine.exists()]
-    if not begun and not own_raft.MINE.exists():
+    has_own_raft = own_raft.MINE.exists() and not INSTALLED
+    if not begun and not has_own_raft:
         raise Refused("you haven't started an exercise yet; run './learn exercise start'")
     bad = 0
     for exercise in begun:
@@ -312,7 +315,7 @@ def check(exercises, book, _word):
         print(f" {style('✓', 'green') if solved else style('✗', 'red')} {exercise.number:<5} "
               f"{exercise.title}", flush=True)
     in_all = len(begun)
-    if own_raft.MINE.exists():
+    if has_own_raft:
         in_all += 1
         bad += not own_raft.check(book)
     print(f"\n{in_all - bad} of {in_all} started exercises solved.")

@@ -21,9 +21,9 @@ import tomllib
 from dataclasses import dataclass, field
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+from locations import MY, ROOT
+
 EXERCISES = ROOT / "exercises"
-MY = ROOT / "my"
 
 KINDS = {
     "build": "write C++ code that passes the exercise's tests",

@@ -7,6 +7,8 @@ import sys
 import textwrap
 from contextlib import contextmanager
 
+from locations import localized
+
 STYLES = {"bold": "1", "dim": "2", "red": "31", "green": "32", "yellow": "33", "blue": "34",
           "italic": "3"}
 
@@ -58,7 +60,7 @@ def page(markdown):
     for block in re.split(r"(```[^\n]*\n.*?```)", markdown, flags=re.DOTALL):
         if block.startswith("```"):
             code = block.split("\n", 1)[1].removesuffix("```").rstrip("\n")
-            pieces.append(textwrap.indent(code, "    "))
+            pieces.append(textwrap.indent(localized(code), "    "))
             continue
         for paragraph in re.split(r"\n\s*\n", block.strip()):
             if paragraph:
@@ -76,14 +78,14 @@ def paragraph_text(paragraph):
 
 
 UNBROKEN = "\N{NO-BREAK SPACE}"
-COMMAND = re.compile(r"`[^`]{1,40}`|'\./learn [^']+'")
+COMMAND = re.compile(r"`[^`]{1,40}`|'(?:\./learn|raft) [^']+'")
 
 
 def wrapped(text, indent="", first=""):
     """In lines that fit. A command or a piece of code stays on one line."""
     text = re.sub(r"\[([^]]+)\]\(/(docs/[^)#]+)[^)]*\)", r"\1 (\2)", text)    # say where to look
     text = re.sub(r"\[([^]]+)\]\([^)]+\)", r"\1", " ".join(text.split()))
-    text = COMMAND.sub(lambda found: found[0].replace(" ", UNBROKEN), text)
+    text = COMMAND.sub(lambda found: found[0].replace(" ", UNBROKEN), localized(text))
     lines = textwrap.wrap(text, width(), initial_indent=first, subsequent_indent=indent,
                           break_long_words=False, break_on_hyphens=False)
     return inline("\n".join(lines).replace(UNBROKEN, " "))

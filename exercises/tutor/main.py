@@ -40,9 +40,11 @@ from pathlib import Path  # noqa: E402
 
 import carried  # noqa: E402
 import commands  # noqa: E402
+import installed  # noqa: E402
 import own_raft  # noqa: E402
 import watch  # noqa: E402
 from exercise import BadExercise, all_exercises  # noqa: E402
+from locations import INSTALLED, localized  # noqa: E402
 from look import wrapped  # noqa: E402
 from program import CannotTell  # noqa: E402
 from progress import Book  # noqa: E402
@@ -72,7 +74,7 @@ def main(words):
         sys.stdout.flush()
         return code
     except (commands.Refused, CannotTell, BadExercise) as problem:
-        print(f"exercise: {problem}", file=sys.stderr)
+        print(localized(f"exercise: {problem}"), file=sys.stderr)
         return 2
     except KeyboardInterrupt:
         print()
@@ -91,7 +93,8 @@ def main(words):
 def perform(words):
     """What the reader has typed. An exercise without a command is begun, or shown again."""
     if {"-h", "--help", "help"} & set(words):
-        print((own_raft.__doc__ if own_raft.WHOLE.name in words else __doc__).strip())
+        text = own_raft.__doc__ if own_raft.WHOLE.name in words else __doc__
+        print(installed.usage(__doc__.strip()) if INSTALLED else text.strip())
         return 0
     exercises = all_exercises()
     if words and words[0] not in COMMANDS and names_one(words[0], exercises):
@@ -113,7 +116,20 @@ def perform(words):
         takes = ("takes no arguments" if name in ALONE else
                  "takes one file" if name in WITH_FILE else "takes one exercise")
         raise commands.Refused(f"unexpected '{' '.join(surplus)}': '{name}' {takes}")
-    return COMMANDS[name](exercises, book, rest[0] if rest else "", **how)
+    word = rest[0] if rest else ""
+    if INSTALLED and name not in WITH_FILE:
+        return without_compiler(name, exercises, book, word)
+    return COMMANDS[name](exercises, book, word, **how)
+
+
+def without_compiler(name, exercises, book, word):
+    """Runs the command on the exercises that an installed tutor can check."""
+    if word and (named := commands.find(exercises, book, word)).in_cpp:
+        raise commands.Refused(installed.needs_compiler(named.number))
+    code = COMMANDS[name](installed.available(exercises), book, word)
+    if name == "list":
+        print("\n" + wrapped(installed.note_on_omitted(exercises)))
+    return code
 
 
 def names_one(word, exercises):
@@ -122,6 +138,8 @@ def names_one(word, exercises):
 
 
 def of_own_raft(name, book, words):
+    if INSTALLED:
+        raise commands.Refused(installed.needs_compiler(own_raft.WHOLE.name))
     if name == "watch":
         return watch.watch_own_raft(book, words)
     if name not in own_raft.COMMANDS:

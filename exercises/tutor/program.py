@@ -17,6 +17,7 @@ from pathlib import Path
 
 from exercise import ROOT
 from heard import Heard, hear
+from locations import INSTALLED, MY, for_shell, localized
 from look import folded, is_screen, show_progress
 
 BUILD = ROOT / "build"
@@ -127,8 +128,8 @@ def perform(command, limits=None, seconds=SECONDS, cwd=ROOT, **environment):
     """Runs the command to its end, or up to its limits. What it prints is one thing; what it
     reports to the tutor, through a file of its own (exercises/tutor/report.h), is another."""
     with tempfile.TemporaryFile() as report:
-        environment = {**os.environ, SAID_AS: "./learn", "EXERCISE_REPORT": str(report.fileno()),
-                       **environment}
+        environment = {**os.environ, SAID_AS: localized("./learn"),
+                       "EXERCISE_REPORT": str(report.fileno()), **environment}
         try:
             process = subprocess.Popen([str(word) for word in command], cwd=cwd, env=environment,
                                        stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
@@ -213,7 +214,7 @@ def as_told(said):
     fit. A line of the reader's own is left as it is."""
     said = re.sub(r"^FAILED  .*\n+", "", said.replace(f"{ROOT}/", ""), flags=re.MULTILINE)
     said = re.sub(r"^  raft run ", "  ./learn run ", said, flags=re.MULTILINE)
-    return "\n".join(line if re.match(r" *\d* \| ", line) else folded(line, "    ")
+    return "\n".join(line if re.match(r" *\d* \| ", line) else folded(localized(line), "    ")
                      for line in said.strip().splitlines())
 
 
@@ -237,6 +238,8 @@ class Run:
 
 def known(file):
     """The file as its reader knows it: from the top folder."""
+    if INSTALLED and file.is_relative_to(MY):
+        return for_shell(file)
     return str(file.relative_to(ROOT)) if file.is_relative_to(ROOT) else file.name
 
 

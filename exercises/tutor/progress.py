@@ -15,6 +15,7 @@ import re
 from dataclasses import dataclass, replace
 
 from exercise import MY
+from locations import localized
 from look import wrapped
 from program import known, text_of
 
@@ -108,7 +109,8 @@ class Book:
     def write(self):
         self.file.parent.mkdir(parents=True, exist_ok=True)
         width = max((len(name) for name in (*self.all, "now")), default=0)
-        text = "# Your progress, maintained by ./learn exercise. You can edit this file.\n"
+        text = localized(
+            "# Your progress, maintained by ./learn exercise. You can edit this file.\n")
         text += f"{'now':<{width}}   {self.now}\n" if self.now else ""
         for name, progress in sorted(self.all.items()):
             text += f"{name:<{width}}   {words(progress)}\n"

@@ -3,7 +3,7 @@ to read it."""
 
 import re
 
-from exercise import MY, ROOT
+from locations import INSTALLED, MY, ROOT
 
 CODE = ROOT / "code"
 # For clangd and its like, which look for this file above the one that is open.
@@ -14,6 +14,8 @@ FLAGS = ("-xc++-header", "-std=c++2b", "-Wall", "-Wextra", "-D_GLIBCXX_ASSERTION
 
 def give_compile_flags():
     """Tells the reader's editor how a file in my/ is compiled."""
+    if INSTALLED:
+        return
     file = MY / "compile_flags.txt"
     text = "\n".join(FLAGS) + "\n"
     if not file.exists() or file.read_text(encoding="utf-8") != text:

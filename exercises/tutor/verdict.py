@@ -8,6 +8,7 @@ from pathlib import Path
 
 import game
 from exercise import ROOT
+from locations import localized
 from look import folded, style, wrapped
 from program import (BUILD, END, LIMITS, OURS, RAFT, SANITIZERS, SLOWLY, TOO_SLOW, CannotTell,
                      Verdict, as_told, first_time, known, make, perform, text_of)
@@ -18,7 +19,7 @@ def verdict(exercise, file=None, sanitize=False):
     asked for, with the compiler's sanitizers."""
     file = file or exercise.mine
     if not file.exists():
-        raise CannotTell(f"{file.relative_to(ROOT)} doesn't exist; create it with "
+        raise CannotTell(f"{known(file)} doesn't exist; create it with "
                          f"'./learn exercise start {exercise.number}'")
     if exercise.in_cpp:
         return build(exercise, file, sanitize)
@@ -184,7 +185,7 @@ def judged(exercise, file, run=perform):
 
 def ask_the_judge(exercise, mine, name, run=perform):
     """Its verdict on the text `mine`, which the reader knows as the file `name`."""
-    facts = exercise.for_the_judge(name) | {"replay": f"./learn run {name}"}
+    facts = exercise.for_the_judge(name) | {"replay": localized("./learn run ") + name}
     with tempfile.TemporaryDirectory() as folder:
         request = Path(folder) / "request.json"
         request.write_text(json.dumps({"exercise": facts, "mine": mine}), encoding="utf-8")

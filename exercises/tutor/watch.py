@@ -9,9 +9,8 @@ from contextlib import contextmanager
 
 import commands
 import own_raft
-from exercise import ROOT
 from look import clear, rule, style
-from program import CannotTell
+from program import CannotTell, known
 
 KEYS = "h hint   d diff   l list   n next   r run again   g goal   q quit"
 POLL = 0.1
@@ -108,7 +107,7 @@ class Watch:
         self.saved = settled(self.exercise.mine)
         clear()
         file = self.exercise.mine
-        print(rule(str(file.relative_to(ROOT))))
+        print(rule(known(file)))
         try:
             self.try_it() if file.exists() else print("The file is missing. Press r for a new one.")
         except CannotTell as problem:
