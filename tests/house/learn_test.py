@@ -73,6 +73,8 @@ command = ["true"]
 
 
 class SmallHouse(unittest.TestCase):
+    bind_address = ""
+
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
@@ -99,7 +101,8 @@ class SmallHouse(unittest.TestCase):
         file.write_text("import sys; print(sys.argv[1:])", encoding="utf-8")
 
     def environment(self):
-        return {**os.environ, "PATH": f"{self.root}/tools:{os.environ['PATH']}"}
+        return {**os.environ, "PATH": f"{self.root}/tools:{os.environ['PATH']}",
+                "RAFT_BIND_ADDRESS": self.bind_address}
 
     def learn(self, *arguments, folder=None, typed=None, **options):
         return subprocess.run([typed or "./learn", *arguments], cwd=folder or self.root,
@@ -187,6 +190,58 @@ class SmallHouse(unittest.TestCase):
         self.assertIn("is already in use", done.stderr)
         self.assertNotIn("--target playground", self.calls())
         self.assertIn("65535", self.learn("play", "--serve", "70000").stderr)
+
+    def test_the_book_is_served_on_loopback_unless_another_address_is_set(self):
+        (self.root / "build/book/html").mkdir(parents=True)
+        (self.root / "build/book/html/index.html").write_text("the book", encoding="utf-8")
+        for self.bind_address, served, other in (("", "127.0.0.1", "127.0.0.2"),
+                                                 ("127.0.0.2", "127.0.0.2", "127.0.0.1")):
+            with socket.create_server((other, 0)) as taken:  # so that a wildcard bind fails
+                port = taken.getsockname()[1]
+                with self.started("book", "--serve", str(port), stdout=subprocess.DEVNULL) as run:
+                    try:
+                        self.assertEqual(self.fetched(f"http://{served}:{port}/", run), "the book")
+                    finally:
+                        run.kill()
+
+    def test_a_bad_bind_address_or_port_is_rejected_before_the_build(self):
+        self.assertIn("65535", self.learn("book", "--serve", "0").stderr)
+        self.bind_address = "::1"
+        for command in ("book", "play"):
+            self.assertIn("RAFT_BIND_ADDRESS is '::1'", self.learn(command, "--serve").stderr)
+        self.assertEqual(self.calls(), "")
+
+    def test_a_mounted_build_directory_is_explained_and_cleaned_in_place(self):
+        self.assertNotIn("book --serve", self.learn().stdout)
+        self.script(self.root / "tools/mountpoint", "exit 0")
+        self.assertIn("book --serve", self.learn().stdout)
+        self.assertEqual(self.learn("clean").returncode, 0)
+        self.assertEqual(list((self.root / "build").iterdir()), [])
+
+    def test_setup_builds_nothing_and_leaves_nothing_to_install(self):
+        self.tutor()
+        shutil.copy(LEARN.parent / "tests/runner/tiers.toml", self.root / "tests/runner")
+        learn = self.root / "learn"  # only the packages that this test installs count
+        learn.write_text(learn.read_text(encoding="utf-8").replace('is_here "$', 'false "$'),
+                         encoding="utf-8")
+        self.script(self.root / "tools/apt-get", 'printf "%s installed\\n" "$@" >>installed')
+        self.script(self.root / "tools/dpkg-query", "cat installed")
+        done = self.learn("setup")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertNotIn("cmake --", self.calls())
+        installed = (self.root / "installed").read_text(encoding="utf-8")
+        self.assertIn("chromium installed", installed)
+        for command in ("", "test", "exercise run", "play", "book pdf"):
+            self.learn(*command.split())
+        self.assertEqual((self.root / "installed").read_text(encoding="utf-8"), installed)
+
+    def test_setup_fails_if_an_optional_package_could_not_be_installed(self):
+        self.uninstall("tmux")
+        (self.root / "offline").touch()
+        done = self.learn("setup")
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("still missing: tmux\n", done.stderr)
+        self.assertEqual(self.learn("setup", "nothing").returncode, 2)
 
     def test_a_demo_leaves_its_trace_in_build(self):
         self.script(self.root / "tools/esbuild", "exit 0")
@@ -284,13 +339,24 @@ class SmallHouse(unittest.TestCase):
         self.uninstall("chromium")
         self.assertEqual(self.learn("test", "pages").returncode, 0)
         self.assertEqual(self.learn("book", "pdf").returncode, 1)
-        self.assertNotIn("book-single", self.calls())
+        self.assertNotIn("book-pdf", self.calls())
 
     def test_the_pdf_installs_chromium(self):
         self.uninstall("chromium")
-        self.script(self.root / "tools/chromium", "mkdir build/book; echo >build/book/book.new.pdf")
         self.assertEqual(self.learn("book", "pdf").returncode, 0)
         self.assertIn("--no-install-recommends chromium\n", self.calls())
+
+    def test_the_site_is_built_for_a_valid_address_only(self):
+        shutil.copytree(LEARN.parent / "docs/_publish", self.root / "docs/_publish")
+        for words in ("--address", "--address books.example", "--address=ftp://x", "--open"):
+            self.assertEqual(self.learn("site", *words.split()).returncode, 2, words)
+        self.assertEqual(self.calls(), "")
+        self.script(self.root / "tools/cmake", 'echo "$RAFT_BOOK_ADDRESS" >address\n'
+                    + TOOLS["cmake"])
+        for words in ("--address https://books.example/a", "--address=https://books.example/a/"):
+            self.assertEqual(self.learn("site", *words.split()).returncode, 0)
+            self.assertEqual((self.root / "address").read_text(encoding="utf-8"),
+                             "https://books.example/a/\n")
 
     def test_the_service_benchmark_installs_what_its_targets_need_and_configures_again(self):
         self.learn("demo")
