@@ -11,7 +11,7 @@ from pathlib import Path
 
 import clang_tidy
 from commands import failure, run
-from install import HERE, NODE_MODULES
+from install import HERE, NODE_MODULES, install_actionlint
 
 SUFFIXES = {".c": "c++", ".cpp": "c++", ".h": "c++", ".hpp": "c++", ".py": "python", ".sh": "shell",
             ".js": "javascript", ".mjs": "javascript", ".cjs": "javascript"}
@@ -24,6 +24,8 @@ Job = Callable[[], str]
 
 
 def language(file: Path) -> str | None:
+    if file.match(".github/workflows/*.y*ml"):
+        return "workflow"
     if file.suffix in SUFFIXES:
         return SUFFIXES[file.suffix]
     with file.open("rb") as stream:
@@ -40,6 +42,10 @@ def is_test(name: str) -> bool:
 def linter(*command: str | Path) -> Callable[[Path, Sequence[str], Path], list[Job]]:
     """For a tool that takes all files at once and reports on no others."""
     return lambda root, names, _: [lambda: failure(run([*command, "--", *names], root))]
+
+
+def actionlint(root: Path, names: Sequence[str], scratch: Path) -> list[Job]:
+    return linter(install_actionlint(), "-oneline", "-no-color")(root, names, scratch)
 
 
 def mypy(root: Path, names: Sequence[str], _: Path) -> list[Job]:
@@ -91,6 +97,7 @@ CHECKS = (
                                         "--external-sources", "--source-path=SCRIPTDIR")),
     Check("eslint", "javascript", linter(NODE_MODULES / ".bin/eslint", "--max-warnings=0",
                                          "--config", HERE / "eslint.config.mjs")),
+    Check("actionlint", "workflow", actionlint),
     Check("mypy", "python", mypy, includes_tests=False),
     Check("tsc", "javascript", tsc, includes_tests=False),
 )

@@ -10,6 +10,10 @@ class LintError(Exception):
     """The checks could not run. The message gives the cause and the remedy."""
 
 
+class Skipped(Exception):
+    """One check cannot run on this machine, but the others can. The message gives the remedy."""
+
+
 def run(command: Sequence[str | Path], cwd: Path,
         env: Mapping[str, str] | None = None) -> subprocess.CompletedProcess[str]:
     try:

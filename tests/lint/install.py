@@ -7,7 +7,7 @@ import sys
 from importlib.util import find_spec
 from pathlib import Path
 
-from commands import LintError, output, run
+from commands import LintError, Skipped, output, run
 
 HERE = Path(__file__).resolve().parent
 NODE_MODULES = HERE / "node_modules"
@@ -16,6 +16,7 @@ NODE_MODULES = HERE / "node_modules"
 COMMANDS = {"git": "git", "clang-format-19": "clang-format-19", "clang-tidy-22": "clang-tidy-22",
             "shellcheck": "shellcheck", "nodejs": "node", "npm": "npm"}
 MODULES = {"python3-flake8": "flake8", "python3-mypy": "mypy"}
+ACTIONLINT_VERSION = "1.7.12"
 
 
 def install_debian_packages() -> None:
@@ -45,3 +46,21 @@ def install_npm_packages() -> None:
     print(f"Installing npm packages in {NODE_MODULES}:", *packages, flush=True)
     output(["npm", "ci", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund"], HERE)
     installed.write_bytes(lock)
+
+
+def install_actionlint() -> Path:
+    """Returns the program. Debian has no package of it, so it comes from conda-forge."""
+    if found := shutil.which("actionlint"):
+        return Path(found)
+    prefix = HERE.parents[1] / f"build/tools/actionlint-{ACTIONLINT_VERSION}"
+    if not (prefix / "complete").exists():
+        if not shutil.which("micromamba"):
+            raise Skipped("actionlint is not on PATH, and neither is micromamba, which would "
+                          "install it. Install one of them to check the workflows.")
+        print(f"Installing actionlint from conda-forge in {prefix}", flush=True)
+        shutil.rmtree(prefix, ignore_errors=True)
+        output(["micromamba", "create", "--quiet", "--yes", "--prefix", prefix,
+                "--override-channels", "--channel", "conda-forge",
+                f"actionlint={ACTIONLINT_VERSION}"], HERE)
+        (prefix / "complete").touch()
+    return prefix / "bin/actionlint"

@@ -1,7 +1,8 @@
 """Lints and type-checks new files. Files that exist at commit 8a6770fb are exempt, even if moved.
 
-clang-format, clang-tidy, flake8, shellcheck and eslint check every new file. mypy and tsc check
-new files that are not tests. Missing tools are installed first.
+clang-format, clang-tidy, flake8, shellcheck, eslint and actionlint check every new file. mypy and
+tsc check new files that are not tests. Missing tools are installed first. Installing actionlint
+takes micromamba; without it, that check is reported as skipped.
 
 Exit status: 0 if clean, 1 if there are findings or a check could not run, 2 on a usage error.
 """
@@ -15,7 +16,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from checks import CHECKS
-from commands import LintError, failure, run
+from commands import LintError, Skipped, failure, run
 from install import HERE, install_debian_packages, install_npm_packages
 from new_files import new_files
 
@@ -33,7 +34,11 @@ def check_files(root: Path, names: Sequence[str]) -> bool:
             started = []
             for check in CHECKS:
                 files = [name for name in names if check.applies_to(root, name)]
-                jobs = check.jobs(root, files, Path(scratch)) if files else []
+                try:
+                    jobs = check.jobs(root, files, Path(scratch)) if files else []
+                except Skipped as reason:
+                    print(f"skipped: {reason}", flush=True)
+                    continue
                 started.append((check.name, len(files), [pool.submit(job) for job in jobs]))
             for tool, count, futures in started:
                 findings = [text for future in futures if (text := future.result())]

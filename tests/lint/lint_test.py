@@ -5,11 +5,13 @@ import io
 import json
 import os
 import re
+import shutil
 import tempfile
 import unittest
 from pathlib import Path
 from unittest import mock
 
+import install
 import lint
 from commands import LintError, output
 from new_files import new_files
@@ -59,6 +61,7 @@ CLEAN = {
     "tests/runner/untyped_test.py": UNTYPED_PYTHON,
     "tests/mistyped.test.mjs": MISTYPED_JS,
 }
+WORKFLOW = "on: push\njobs:\n  test:\n    runs-on: ubuntu-24.04\n    steps:\n      - {}\n"
 TOOLS = {tool for tool, _ in BAD.values()}
 
 
@@ -138,6 +141,29 @@ class Checks(RepositoryTest):
         printed = self.lint(names)[1]
         self.assertRegex(printed, "code/divide.cpp.*clang-analyzer-core.DivideZero")
         self.assertRegex(printed, "code/null.h.*modernize-use-nullptr")
+
+    @unittest.skipUnless(shutil.which("actionlint") or shutil.which("micromamba"), "no actionlint")
+    def test_actionlint_rejects_bad_workflows(self):
+        name = ".github/workflows/test.yml"
+        for step, finding in (("run: echo ${{ github.head_ref }}", "potentially untrusted"),
+                              ("rnu: make", "syntax-check"), ("run: ls $1", "SC2086")):
+            self.write({name: WORKFLOW.format(step)})
+            status, printed = self.lint([name])
+            self.assertEqual(status, 1, printed)
+            self.assertRegex(printed, f"(?s){name}:6:.*{finding}.*actionlint: FAILED")
+        self.write({name: WORKFLOW.format("run: make")})
+        self.assertIn("actionlint: passed", self.lint([name])[1])
+
+    def test_actionlint_is_skipped_if_it_cannot_be_installed(self):
+        name, which = ".github/workflows/test.yml", shutil.which
+        self.write({name: WORKFLOW.format("run: make")})
+        hidden = ("actionlint", "micromamba")
+        with mock.patch.object(install, "ACTIONLINT_VERSION", "absent"), mock.patch(
+                "shutil.which", lambda command: None if command in hidden else which(command)):
+            status, printed = self.lint([name])
+        self.assertEqual(status, 0, printed)
+        self.assertRegex(printed, "(?m)^skipped: actionlint")
+        self.assertNotIn("actionlint: passed", printed)
 
     def test_a_missing_tool_fails(self):
         with mock.patch.dict(os.environ, PATH=str(self.scratch)):

@@ -1,0 +1,48 @@
+name: CI
+
+on:
+  push:
+    branches: ["**"]
+  pull_request:
+  workflow_call: # release.yml
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    container:
+      image: debian:bookworm # the oldest supported compiler; the area gcc14 checks the newer one
+      env:
+        LANG: C.UTF-8
+      # --init reaps the processes that tests kill, and Chromium needs shared memory. LeakSanitizer
+      # uses ptrace. Two storage tests mount a tmpfs, which takes SYS_ADMIN and no AppArmor profile;
+      # otherwise they are skipped, and a skip fails the run.
+      options: >-
+        --init --shm-size=1g --cap-add=SYS_PTRACE
+        --cap-add=SYS_ADMIN --security-opt=apparmor=unconfined
+    steps:
+      - name: Install Git
+        run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - name: Trust the checkout, which belongs to the runner's user
+        run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          fetch-depth: 0 # the linter reads the history to find the new files
+          persist-credentials: false
+      - name: Install micromamba, for g++ 14 and actionlint
+        uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          init-shell: none
+      - run: .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: logs
+          path: build/logs

@@ -1,0 +1,95 @@
+# Publishes a release for a tag that is "v" plus the version in CMakeLists.txt.
+name: Release
+
+on:
+  push:
+    tags: ["v[0-9]*"]
+
+permissions:
+  contents: read
+
+jobs:
+  version:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - run: .ci/release check "$GITHUB_REF_NAME"
+
+  test:
+    needs: version
+    uses: ./.github/workflows/ci.yml
+
+  packages:
+    needs: version
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    strategy:
+      matrix:
+        debian: [bookworm, trixie]
+    container:
+      image: debian:${{ matrix.debian }}
+      env:
+        LANG: C.UTF-8
+      options: --init --shm-size=1g
+    steps:
+      - name: Install Git
+        run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - name: Trust the checkout, which belongs to the runner's user
+        run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - run: ./learn package
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: release-${{ matrix.debian }}
+          path: build/packages/*.deb
+          if-no-files-found: error
+
+  books:
+    needs: version
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      image: debian:bookworm
+      env:
+        LANG: C.UTF-8
+      options: --init --shm-size=1g # for Chromium, which prints the PDF
+    steps:
+      - name: Install Git
+        run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - name: Trust the checkout, which belongs to the runner's user
+        run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - run: ./learn site
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: release-books
+          path: |
+            build/site/raft-book.pdf
+            build/site/raft-book.epub
+          if-no-files-found: error
+
+  publish:
+    needs: [test, packages, books]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          pattern: release-*
+          path: build/artifacts
+      - run: .ci/release publish "$GITHUB_REF_NAME" build/artifacts
+        env:
+          GH_REPO: ${{ github.repository }}
+          GH_TOKEN: ${{ github.token }}

@@ -1,0 +1,138 @@
+#!/usr/bin/python3
+"""The GitHub Actions workflows call only what exists, and .ci/release works with a fake gh."""
+
+import os
+import re
+import shlex
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+import yaml
+
+ROOT = Path(__file__).resolve().parents[2]
+WORKFLOWS = {file.name: yaml.safe_load(file.read_bytes())
+             for file in sorted((ROOT / ".github/workflows").iterdir())}
+JOBS = {f"{name} ({key})": job for name, workflow in WORKFLOWS.items()
+        for key, job in workflow["jobs"].items()}
+STEPS = [step for job in JOBS.values() for step in job.get("steps", [])]
+LINES = sorted({step["run"] for step in STEPS if "run" in step})
+
+
+def learn(*arguments):
+    return subprocess.run([ROOT / "learn", *arguments], capture_output=True, encoding="utf-8")
+
+
+class Workflows(unittest.TestCase):
+    def test_every_script_and_learn_command_exists(self):
+        called = set()
+        for line in LINES:
+            program, *arguments = shlex.split(line)
+            if program in ("apt-get", "git"):
+                continue
+            self.assertTrue(os.access(ROOT / program, os.X_OK), f"{program} is not a script")
+            self.assertNotRegex(line.strip(), r"[;&|\n]", "move this logic into a script")
+            if program == "./learn":
+                usage = learn(arguments[0], "--help")
+                self.assertEqual(usage.returncode, 0, usage.stderr)
+                for option in (word for word in arguments if word.startswith("-")):
+                    self.assertIn(option, usage.stdout.split(), line)
+            elif arguments:
+                self.assertIn(f"{program} {arguments[0]} ",
+                              (ROOT / program).read_text(encoding="utf-8"), line)
+            called.add(arguments[0] if program == "./learn" else program)
+        self.assertLessEqual({".ci/run", ".ci/release", "site", "package"}, called)
+
+    def test_no_expression_is_pasted_into_a_shell_line(self):
+        self.assertEqual([line for line in LINES if "${{" in line], [])
+
+    def test_actions_are_pinned_to_commits_and_keep_no_token(self):
+        for step in (step for step in STEPS if "uses" in step):
+            self.assertRegex(step["uses"], r"@[0-9a-f]{40}$")
+            if step["uses"].startswith("actions/checkout@"):
+                self.assertIs(step["with"]["persist-credentials"], False)
+
+    def test_only_the_publishing_jobs_may_write(self):
+        for name, workflow in WORKFLOWS.items():
+            self.assertIn(workflow["permissions"], ({}, {"contents": "read"}), name)
+        self.assertEqual([name for name, job in JOBS.items()
+                          if "write" in job.get("permissions", {}).values()],
+                         ["pages.yml (deploy)", "release.yml (publish)"])
+
+
+# `view` succeeds if the file `exists` does. The other commands copy their files to uploaded/.
+FAKE_GH = """#!/bin/sh
+[ "$2" != view ] || exec test -e exists
+echo "$1 $2 $3 $4" >called
+mkdir uploaded
+for word; do [ ! -f "$word" ] || cp "$word" uploaded/; done
+"""
+
+
+class Release(unittest.TestCase):
+    tag = "v" + re.search(r"^project\(.* VERSION (\S+)", (ROOT / "CMakeLists.txt").read_text(
+        encoding="utf-8"), re.MULTILINE)[1]
+
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.folder / "gh").write_text(FAKE_GH, encoding="utf-8")
+        (self.folder / "gh").chmod(0o755)
+        self.add("12/raft_1~deb12_amd64.deb", "13/raft_1+deb13_amd64.deb", "books/raft-book.pdf",
+                 "books/raft-book.epub")
+
+    def add(self, *names):
+        for name in names:
+            file = self.folder / "the files" / name
+            file.parent.mkdir(parents=True, exist_ok=True)
+            file.write_text(name, encoding="utf-8")
+
+    def release(self, *arguments):
+        return subprocess.run([ROOT / ".ci/release", *arguments], cwd=self.folder, encoding="utf-8",
+                              env={"PATH": f"{self.folder}:{os.environ['PATH']}"},
+                              capture_output=True)
+
+    def published(self):
+        done = self.release("publish", self.tag, "the files")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return (self.folder / "called").read_text(encoding="utf-8").split()
+
+    def assert_not_published(self, tag, reason):
+        done = self.release("publish", tag, "the files")
+        self.assertEqual(done.returncode, 1)
+        self.assertIn(reason, done.stderr)
+        self.assertFalse((self.folder / "called").exists())
+
+    def test_only_the_tag_of_the_projects_version_passes(self):
+        self.assertEqual(self.release("check", self.tag).returncode, 0)
+        for tag in (self.tag + ".1", self.tag[1:], "v*", ""):
+            done = self.release("check", tag)
+            self.assertEqual(done.returncode, 1, tag)
+            self.assertIn(f"tag this commit as {self.tag},", done.stderr)
+        self.assert_not_published("v0.0", "does not match")
+        self.assertEqual(self.release("check").returncode, 2)
+
+    def test_the_checksums_cover_every_file_under_its_published_name(self):
+        self.assertEqual(self.published()[:3], ["release", "create", self.tag])
+        checked = subprocess.check_output(["sha256sum", "--check", "SHA256SUMS"], encoding="utf-8",
+                                          cwd=self.folder / "uploaded", env={"PATH": os.defpath})
+        self.assertCountEqual(checked.splitlines(), [
+            "raft_1.deb12_amd64.deb: OK", "raft_1+deb13_amd64.deb: OK", "raft-book.pdf: OK",
+            "raft-book.epub: OK"])
+
+    def test_an_existing_release_gets_the_files(self):
+        (self.folder / "exists").touch()
+        self.assertEqual(self.published(), ["release", "upload", self.tag, "--clobber"])
+        self.assertEqual(len(list((self.folder / "uploaded").iterdir())), 5)
+
+    def test_one_package_cannot_replace_another(self):
+        self.add("12/book_all.deb", "13/book_all.deb")
+        self.assert_not_published(self.tag, "would be published as book_all.deb")
+
+    def test_an_incomplete_release_is_not_published(self):
+        (self.folder / "the files/books/raft-book.pdf").unlink()
+        self.assert_not_published(self.tag, "no .pdf file")
+
+
+if __name__ == "__main__":
+    unittest.main()
