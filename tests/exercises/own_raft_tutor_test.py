@@ -4,6 +4,7 @@ Raft, and with programs that end in the middle."""
 
 import stat
 import re
+import subprocess
 import sys
 import unittest
 
@@ -198,6 +199,9 @@ class InTheTerminal(unittest.TestCase):
         self.assertEqual(done.returncode, 2)
         self.assertIn("did you mean", done.stderr)
         self.assertIn("first-leader.raft", done.stderr)
+
+    def test_the_programs_help_exits_with_0(self):
+        self.assertIn(b"Usage:", subprocess.check_output([STARTER, "--help"]))
 
     def test_a_loop_that_never_stops_is_called_one(self):
         loops = self.program_that("""echo '{"begins": "x.raft"}' >&3""", "kill -XCPU $$")

@@ -1,0 +1,228 @@
+"""Checks one exercise, or one own-Raft, in a worker process. The tutor's code decides whether it
+passes; this module runs the programs under the grader's limits and names the kind of failure."""
+
+import contextlib
+import os
+import re
+import signal
+import tempfile
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+import battery
+import verdict
+from battery import Level
+from escaping import multiline
+from execution import MB, Execution, Limits, execute
+from exercise import ROOT, Exercise
+from program import END, LIMITS, OURS, SAID_AS, CannotTell, Done, text_of
+from results import Item, Result, Status, exercise_item, level_item
+from toolchain import BuildError, Recipe
+
+# The own-Raft program applies the same limits to itself when the tutor runs it.
+LEVEL_SECONDS = 35
+FUZZER_SECONDS = 400
+MAX_FILE_SIZE = 64 * MB
+MAX_COMPILER_FILE_SIZE = 512 * MB
+MAX_TOOL_OUTPUT = 4 * MB  # of the compiler and the simulator
+MAX_MESSAGE_LENGTH = 4000
+COMPILER_OUT_OF_MEMORY = re.compile(
+    r"^(\S+: )*(out of memory|virtual memory exhausted|memory exhausted)", re.MULTILINE)
+COMPILER_KILLED = re.compile(r"^\S+: .*error: (.+) signal terminated program", re.MULTILINE)
+DISK_FULL = re.compile(r"^(?!my/|\s).*(No space left on device|Disk quota exceeded)", re.MULTILINE)
+
+
+@dataclass(frozen=True)
+class Budget:
+    """The limits that the teacher can set. Times are in seconds, and sizes in bytes."""
+
+    time: int | None = None  # None selects the tutor's limit for each kind of check
+    fuzzer_time: int = FUZZER_SECONDS
+    compile_time: int = 120
+    wall_time: int | None = None
+    memory: int = LIMITS.memory
+    compile_memory: int = 2048 * MB
+    output: int = 1024 * MB
+
+    def limits(self, cpu_seconds: int) -> Limits:
+        return Limits(cpu_seconds, self.wall_time or max(120, 10 * cpu_seconds), self.memory,
+                      self.output, MAX_FILE_SIZE)
+
+    def for_tests(self) -> Limits:
+        return self.limits(self.time or LIMITS.seconds)
+
+    def for_level(self, level: Level) -> Limits:
+        return self.limits(self.fuzzer_time if level.drawn else self.time or LEVEL_SECONDS)
+
+    def for_simulator(self) -> Limits:
+        return replace(self.limits(self.time or OURS.seconds), output=MAX_TOOL_OUTPUT,
+                       kept_output=2 * MAX_TOOL_OUTPUT)
+
+    def for_compiler(self) -> Limits:
+        return Limits(self.compile_time, max(120, 10 * self.compile_time), self.compile_memory,
+                      MAX_TOOL_OUTPUT, MAX_COMPILER_FILE_SIZE)
+
+
+class Failure(Exception):
+    """The submission failed before its tests gave a verdict."""
+
+    def __init__(self, status: Status, message: str) -> None:
+        super().__init__(message)
+        self.status = status
+
+
+def abnormal_end(execution: Execution) -> tuple[Status, str]:
+    """Why a student's program ended without a verdict."""
+    done = execution.done
+    if limit := execution.exceeded_limit("std::bad_alloc" in done.printed.text + done.report):
+        return limit[0], f"Your program {limit[1]}."
+    if done.code >= 0:
+        return Status.EXITED_EARLY, verdict.why_it_ended(done.code)
+    if -done.code in verdict.CRASHES:
+        return Status.CRASHED, verdict.why_it_ended(done.code)
+    return Status.CRASHED, (f"Your program was terminated by signal {-done.code} "
+                            f"({signal.strsignal(-done.code)}).")
+
+
+class Checker:
+    """Checks files in `workspace`/my, a copy of one student's submission."""
+
+    def __init__(self, workspace: Path, scratch: Path, budget: Budget) -> None:
+        self.workspace = workspace
+        self.scratch = scratch
+        self.budget = budget
+        self.cpu_seconds = 0.0  # since the last result
+
+    def run(self, command: Sequence[str | Path], limits: Limits, cwd: Path | None = None,
+            **variables: str) -> Execution:
+        execution = execute(command, limits, self.scratch, cwd=cwd, variables=variables)
+        self.cpu_seconds += execution.cpu_seconds
+        return execution
+
+    def clean(self, text: str) -> str:
+        """Bounded, printable, and without paths that differ between runs."""
+        for folder in (self.scratch, self.workspace, ROOT):
+            text = text.replace(f"{folder}/", "")
+        return multiline(text[:MAX_MESSAGE_LENGTH] + (" ..." if text[MAX_MESSAGE_LENGTH:] else ""))
+
+    def result(self, item: Item, status: Status, message: str = "",
+               execution: Execution | None = None) -> Result:
+        passed = status == Status.PASSED
+        if execution and execution.left_processes:
+            message = f"Your program left processes running, which were killed.\n{message}"
+            if status in (Status.PASSED, Status.FAILED):
+                status = Status.LEFT_PROCESSES
+        output = execution.done.printed.shown() if execution else ""
+        cpu_seconds, self.cpu_seconds = self.cpu_seconds, 0.0
+        return Result(item, status, self.clean(message.strip()), passed, self.clean(output),
+                      cpu_seconds=cpu_seconds)
+
+    def compile(self, recipe: Recipe) -> Path:
+        for command in (recipe.compile_command(self.scratch), recipe.link_command(self.scratch)):
+            execution = self.run(command, self.budget.for_compiler(), self.workspace)
+            output = execution.done.printed.text
+            if execution.done.code == 0:
+                continue
+            if full := DISK_FULL.search(output):
+                raise BuildError(f"the compiler reported: {full[1]}")
+            if limit := execution.exceeded_limit(bool(COMPILER_OUT_OF_MEMORY.search(output))):
+                if limit[0] != Status.OUTPUT_LIMIT:
+                    raise Failure(Status.COMPILE_LIMIT, f"The compiler {limit[1]}.")
+            elif killed := COMPILER_KILLED.search(output):
+                raise Failure(Status.COMPILE_LIMIT, f"The compiler was stopped: {killed[1]}.")
+            raise Failure(Status.COMPILE_ERROR, verdict.compiler_words(output))
+        return self.scratch / "program"
+
+    def simulate(self, command: Sequence[str | Path], _limits: object, **variables: str) -> Done:
+        """Replaces the tutor's perform() for the raft program."""
+        execution = self.run(command, self.budget.for_simulator(), None,
+                             **{SAID_AS: "./learn", **variables})
+        done = execution.done
+        if done.code < 0 or done.code > 3:
+            if limit := execution.exceeded_limit("out of memory" in done.printed.text):
+                raise Failure(limit[0], f"The simulator {limit[1]}.")
+            raise CannotTell(f"the simulator ended with code {done.code}: {done.printed.shown()}")
+        return done
+
+    def text_exercise(self, exercise: Exercise) -> Result:
+        item = exercise_item(exercise)
+        file = self.workspace / "my" / exercise.name / exercise.file
+        try:
+            text_of(file)
+        except CannotTell as problem:
+            return self.result(item, Status.MALFORMED, str(problem))
+        try:
+            found = verdict.KINDS[exercise.kind](exercise, file, run=self.simulate)
+        except Failure as failure:
+            return self.result(item, failure.status, str(failure))
+        result = self.result(item, Status.PASSED if found.solved else Status.FAILED, found.says)
+        return replace(result, contest_score=found.score) if item.is_contest else result
+
+    def cpp_exercise(self, exercise: Exercise, recipe: Recipe) -> Result:
+        item = exercise_item(exercise)
+        try:
+            execution = self.run([self.compile(recipe)], self.budget.for_tests())
+        except Failure as failure:
+            return self.result(item, failure.status, str(failure))
+        done = execution.done
+        if verdict.tests_passed(done):
+            return self.result(item, Status.PASSED, "", execution)
+        # GoogleTest reports an exception as an ordinary failure.
+        if done.code > 0 and END in done.report and "std::bad_alloc" not in done.report:
+            tests = verdict.tests_told(done.report).splitlines()
+            failures = "\n".join(line for line in tests if not line.startswith("✓"))
+            return self.result(item, Status.FAILED, failures, execution)
+        status, message = abnormal_end(execution)
+        if test := verdict.failed_test(done.report):
+            message += f"\nTest: {test}"
+        return self.result(item, status, message, execution)
+
+    def level(self, program: Path, level: Level) -> Result:
+        item = level_item(level)
+        execution = self.run([program, "--level", str(level.number)], self.budget.for_level(level),
+                             OWN_RAFT_KEEP_LIMITS="1")
+        done = execution.done
+        try:
+            last = battery.last_line(done)
+        except ValueError:
+            return self.result(item, Status.CRASHED, "Your program corrupted the test report. Look "
+                               "for a write to a file descriptor that it did not open.", execution)
+        if "passed" in last:
+            outcome = battery.outcome_of(level, last, done.printed)
+            status = (Status.PASSED if outcome.passed else Status.MISSING if outcome.ahead else
+                      Status.UNDECIDED if outcome.undecided else Status.FAILED)
+            return self.result(item, status, outcome.report, execution)
+        if done.code == 2 and not last and done.printed.text.startswith("own-raft: "):
+            raise CannotTell(done.printed.shown())
+        status, message = abnormal_end(execution)
+        return self.result(item, status, f"{message}\nRun: {last.get('begins', 'startup')}",
+                           execution)
+
+
+@contextlib.contextmanager
+def checker_for(workspace: Path, budget: Budget) -> Iterator[Checker]:
+    # The tutor formats messages for the terminal, and creates temporary files.
+    os.environ.update(NO_COLOR="1", COLUMNS="88")
+    with tempfile.TemporaryDirectory(dir=workspace, ignore_cleanup_errors=True) as scratch:
+        tempfile.tempdir = scratch
+        yield Checker(workspace, Path(scratch), budget)
+
+
+def check_exercise(workspace: Path, budget: Budget, exercise: Exercise,
+                   recipe: Recipe | None) -> Iterator[Result]:
+    with checker_for(workspace, budget) as checker:
+        yield checker.cpp_exercise(exercise, recipe) if recipe else checker.text_exercise(exercise)
+
+
+def check_own_raft(workspace: Path, budget: Budget, levels: Sequence[Level],
+                   recipe: Recipe) -> Iterator[Result]:
+    """Runs every level, even after a timeout. The tutor stops there to save the student's time."""
+    with checker_for(workspace, budget) as checker:
+        try:
+            program = checker.compile(recipe)
+        except Failure as failure:
+            yield from (checker.result(level_item(level), failure.status, str(failure))
+                        for level in levels)
+        else:
+            yield from (checker.level(program, level) for level in levels)

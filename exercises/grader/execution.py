@@ -1,0 +1,149 @@
+"""Runs one program under resource limits. Only worker processes may call execute(), because it
+kills every descendant of the caller when the program ends."""
+
+import functools
+import os
+import resource
+import select
+import signal
+import subprocess
+import tempfile
+import time
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from heard import Heard
+from processes import die_with_parent, kill_descendants
+from program import Done
+from results import Status
+
+MB = 1 << 20
+POLL_SECONDS = 0.05
+# Other variables are dropped: GTEST_FILTER would change grades, and a token could reach a report.
+INHERITED = ("PATH", "LD_LIBRARY_PATH", "LIBRARY_PATH", "CPATH", "CPLUS_INCLUDE_PATH")
+
+
+@dataclass(frozen=True)
+class Limits:
+    cpu_seconds: int
+    wall_seconds: int
+    memory: int  # bytes of address space
+    output: int  # bytes
+    file_size: int  # bytes
+    kept_output: int = 1 << 15  # bytes, from the start and again from the end
+
+
+class Output:
+    """The start and end of a stream, in bounded memory."""
+
+    def __init__(self, kept: int) -> None:
+        self.kept = kept
+        self.head = bytearray()
+        self.tail = bytearray()
+        self.size = 0
+        self.omitted_lines = 0
+
+    def add(self, chunk: bytes) -> None:
+        self.size += len(chunk)
+        room = self.kept - len(self.head)
+        self.head += chunk[:room]
+        self.tail += chunk[room:]
+        self.omitted_lines += self.tail[:-self.kept].count(b"\n")
+        del self.tail[:-self.kept]
+
+    def for_tutor(self) -> Heard:
+        return Heard(self.head.decode(errors="replace"), self.omitted_lines,
+                     self.tail.decode(errors="replace"))
+
+
+@dataclass(frozen=True)
+class Execution:
+    done: Done  # the exit code, output and report, as the tutor's functions take them
+    limits: Limits
+    cpu_seconds: float
+    peak_memory: int  # resident bytes
+    output_size: int
+    stopped_by: Status | None  # set if the grader, not the kernel, killed the program
+    left_processes: bool
+
+    def exceeded_limit(self, reported_out_of_memory: bool) -> tuple[Status, str] | None:
+        """The limit that ended a failed run, and a phrase that describes it."""
+        limits = self.limits
+        # A compiler driver exits normally when its child is killed, so check the time as well.
+        out_of_time = (self.done.code == -signal.SIGXCPU
+                       or self.cpu_seconds >= 0.95 * limits.cpu_seconds)
+        if self.stopped_by == Status.OUTPUT_LIMIT:
+            return Status.OUTPUT_LIMIT, f"printed more than {limits.output // MB} MB"
+        if self.stopped_by == Status.WALL_TIMEOUT:
+            return Status.WALL_TIMEOUT, (
+                f"was still running after {limits.wall_seconds} s on the wall clock. It was "
+                "blocked, or the machine is overloaded")
+        if out_of_time and self.output_size > MB:
+            return Status.OUTPUT_LIMIT, f"kept printing for {limits.cpu_seconds} s of CPU time"
+        if out_of_time:
+            return Status.TIMEOUT, f"exceeded the limit of {limits.cpu_seconds} s of CPU time"
+        if self.done.code == -signal.SIGXFSZ:
+            return Status.FILE_LIMIT, f"wrote a file larger than {limits.file_size // MB} MB"
+        if reported_out_of_memory or self.peak_memory > 0.8 * limits.memory:
+            return Status.MEMORY_LIMIT, f"exceeded the memory limit of {limits.memory // MB} MB"
+        return None
+
+
+def prepare_child(limits: Limits) -> None:
+    die_with_parent()
+    resource.setrlimit(resource.RLIMIT_CPU, (limits.cpu_seconds, limits.cpu_seconds + 1))
+    resource.setrlimit(resource.RLIMIT_AS, (limits.memory, limits.memory))
+    resource.setrlimit(resource.RLIMIT_FSIZE, (limits.file_size, limits.file_size))
+    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+
+
+def read_available(pipe: int, output: Output, timeout: float) -> bool:
+    """Waits up to `timeout` seconds for one chunk; returns whether there was one."""
+    if not select.select([pipe], [], [], timeout)[0]:
+        return False
+    chunk = os.read(pipe, 1 << 16)
+    output.add(chunk)
+    if not chunk:
+        time.sleep(timeout / 10)  # a closed pipe is always readable
+    return bool(chunk)
+
+
+def supervise(pid: int, pipe: int, output: Output, limits: Limits) -> Status | None:
+    """Collects output until the program exits or exceeds a limit that the kernel cannot check."""
+    deadline = time.monotonic() + limits.wall_seconds
+    while not os.waitid(os.P_PID, pid, os.WEXITED | os.WNOHANG | os.WNOWAIT):
+        read_available(pipe, output, POLL_SECONDS)
+        if output.size > limits.output:
+            return Status.OUTPUT_LIMIT
+        if time.monotonic() > deadline:
+            return Status.WALL_TIMEOUT
+    return None
+
+
+def execute(command: Sequence[str | Path], limits: Limits, scratch: Path, *,
+            cwd: Path | None = None, variables: Mapping[str, str] | None = None) -> Execution:
+    """Runs the command with its temporary files in `scratch`. Raises OSError if it cannot start."""
+    output = Output(limits.kept_output)
+    with tempfile.TemporaryFile(dir=scratch) as report:
+        environment = {name: os.environ[name] for name in INHERITED if name in os.environ}
+        environment.update(variables or {}, TMPDIR=str(scratch), HOME=str(scratch),
+                           EXERCISE_REPORT=str(report.fileno()))
+        process = subprocess.Popen(
+            command, cwd=cwd or scratch, env=environment, stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, pass_fds=[report.fileno()],
+            process_group=0, preexec_fn=functools.partial(prepare_child, limits))
+        assert process.stdout
+        with process.stdout as pipe:
+            stopped_by = supervise(process.pid, pipe.fileno(), output, limits)
+            if stopped_by:
+                os.kill(process.pid, signal.SIGKILL)
+            _, wait_status, usage = os.wait4(process.pid, 0)
+            process.returncode = os.waitstatus_to_exitcode(wait_status)
+            left_processes = kill_descendants()
+            while read_available(pipe.fileno(), output, 0):
+                pass
+        report.seek(0)
+        done = Done(process.returncode, output.for_tutor(), report.read().decode(errors="replace"))
+    return Execution(done, limits, usage.ru_utime + usage.ru_stime, usage.ru_maxrss * 1024,
+                     output.size, stopped_by, left_processes)

@@ -1,0 +1,169 @@
+"""One run of `./learn grade`: unpack, build, check, and write the reports."""
+
+import contextlib
+import signal
+import tempfile
+import time
+from collections.abc import Iterator, Sequence
+from functools import partial
+from pathlib import Path, PurePosixPath
+from types import FrameType
+
+import toolchain
+from checks import check_exercise, check_own_raft
+from console import Progress, counted, log, summary
+from escaping import multiline, one_line
+from exercise import BadExercise, all_exercises
+from options import HELP, WARNING, Options, UsageError, parse
+from processes import adopt_orphans, kill_descendants
+from reports import is_report
+from results import Grade, Item, Result, Status, exercise_item, level_item
+from submissions import OWN_RAFT, Submission, Unpacker, file_of, find_submissions, listing
+from workers import STOP_SIGNALS, Task, run_tasks
+
+FULL_MARKS, POINTS_LOST, BAD_USAGE, GRADER_FAILED = 0, 1, 2, 4
+SAVE_INTERVAL_SECONDS = 10
+
+
+class Interrupted(BaseException):
+    def __init__(self, number: int) -> None:
+        self.exit_code = 128 + number
+
+
+def ignore_stop_signals() -> None:
+    for number in STOP_SIGNALS:
+        signal.signal(number, signal.SIG_IGN)
+
+
+def interrupt(number: int, _frame: FrameType | None) -> None:
+    ignore_stop_signals()  # a second Ctrl-C must not cut the cleanup short
+    raise Interrupted(number)
+
+
+class GradingRun:
+    def __init__(self, options: Options) -> None:
+        self.options = options
+        self.files: dict[Item, PurePosixPath] = {
+            **{exercise_item(exercise): file_of(exercise) for exercise in options.exercises},
+            **{level_item(level): OWN_RAFT for level in options.levels}}
+        ignored = [path for path in options.folder.iterdir() if is_report(path)]
+        if ignored:
+            log(one_line(f"Ignoring {listing([path.name for path in ignored])}."))
+        self.sources = find_submissions(options.folder, ignored)
+        if not self.sources:
+            raise UsageError(f"{options.folder} has no submissions; put each student's my/ in a "
+                             "subfolder with their name")
+        self.grades = [Grade(student, {item: Result(item, Status.NOT_GRADED)
+                                       for item in self.files}) for student in self.sources]
+        self.has_started = False  # until then, earlier reports are left alone
+
+    def unpack(self, work: Path) -> list[Submission]:
+        """Also records the results that need no run: missing and malformed files."""
+        unpacker = Unpacker(all_exercises())
+        submissions = []
+        for number, grade in enumerate(self.grades):
+            submission = unpacker.unpack(self.sources[grade.student], work / str(number))
+            submissions.append(submission)
+            grade.notes = submission.notes
+            for item, file in self.files.items():
+                if problem := submission.problem_with(file):
+                    grade.results[item] = Result(item, *problem)
+        return submissions
+
+    def build(self) -> dict[str, toolchain.Recipe]:
+        needed = {self.files[item] for grade in self.grades for item, result in
+                  grade.results.items() if result.status == Status.NOT_GRADED}
+        targets = [(exercise.target, exercise.name) for exercise in self.options.exercises
+                   if exercise.in_cpp and file_of(exercise) in needed]
+        if OWN_RAFT in needed:
+            targets.append(("own-raft", "own-raft"))
+        if not targets:
+            return {}
+        log("Building the shared test code (slow only the first time).")
+        return toolchain.prepare(targets)
+
+    def tasks(self, grade: Grade, workspace: Path,
+              recipes: dict[str, toolchain.Recipe]) -> Iterator[Task]:
+        budget, levels = self.options.budget, self.options.levels
+        pending = [item for item in self.files if grade.results[item].status == Status.NOT_GRADED]
+        if level_items := [item for item in pending if item.is_level]:  # the longest task first
+            yield Task(grade, level_items,
+                       partial(check_own_raft, workspace, budget, levels, recipes["own-raft"]))
+        for exercise in self.options.exercises:
+            if exercise_item(exercise) in pending:
+                yield Task(grade, [exercise_item(exercise)], partial(
+                    check_exercise, workspace, budget, exercise, recipes.get(exercise.name)))
+
+    def check(self, work: Path) -> None:
+        submissions = self.unpack(work)
+        recipes = self.build()
+        tasks = [task for grade, submission in zip(self.grades, submissions)
+                 for task in self.tasks(grade, submission.workspace, recipes)]
+        self.has_started = True
+        progress = Progress(self.grades)
+        saved = time.monotonic()
+        with contextlib.closing(run_tasks(tasks, self.options.jobs)) as changed_grades:
+            for grade in changed_grades:
+                progress.update(grade)
+                if time.monotonic() - saved > SAVE_INTERVAL_SECONDS:  # in case of a power cut
+                    self.save()
+                    saved = time.monotonic()
+
+    def save(self) -> bool:
+        """Writes every report that can be written; returns whether all were."""
+        saved_all = True
+        for report in self.options.reports:
+            try:
+                report.write(self.grades)
+            except OSError as error:
+                log(one_line(f"grade: cannot write {report.file}: {error.strerror}."))
+                saved_all = False
+        return saved_all
+
+    def run(self) -> int:
+        log(f"{WARNING}\n\nGrading {counted(len(self.grades), 'submission')} on "
+            f"{counted(len(self.options.exercises), 'exercise')} and "
+            f"{counted(len(self.options.levels), 'level')}, {self.options.jobs} at a time.")
+        started = time.monotonic()
+        adopt_orphans()
+        with tempfile.TemporaryDirectory(prefix="raft-grade-", ignore_cleanup_errors=True) as work:
+            try:
+                self.check(Path(work).resolve())
+            finally:
+                ignore_stop_signals()
+                kill_descendants()
+                saved = self.has_started and self.save()
+                if saved:
+                    log(one_line("Wrote " + ", ".join(str(report.file) for report in
+                                                      self.options.reports))
+                        + f" after {time.monotonic() - started:.0f} s.\n")
+        with contextlib.suppress(BrokenPipeError):
+            print(summary(self.grades), flush=True)
+        if any(grade.points() is None for grade in self.grades):
+            log("grade: the grader failed on some checks, so their points are left empty. Fix the "
+                "cause shown above, and run it again.")
+            return GRADER_FAILED
+        if not saved:
+            return GRADER_FAILED
+        lost = any(grade.points() != grade.max_points for grade in self.grades)
+        return POINTS_LOST if lost else FULL_MARKS
+
+
+def main(arguments: Sequence[str]) -> int:
+    if {"-h", "--help"} & set(arguments):
+        print(HELP)
+        return 0
+    for number in STOP_SIGNALS:
+        if signal.getsignal(number) != signal.SIG_IGN:  # as under nohup
+            signal.signal(number, interrupt)
+    try:
+        return GradingRun(parse(arguments)).run()
+    except UsageError as error:
+        log(f"grade: {one_line(str(error))}.\nRun ./learn grade --help for usage.")
+        return BAD_USAGE
+    except Interrupted as interruption:
+        log("Interrupted. Checks that had not finished have no points, and the status not-graded.")
+        return interruption.exit_code
+    except (toolchain.BuildError, BadExercise, OSError) as error:
+        log(f"grade: the grader failed: {multiline(str(error))}")
+        return GRADER_FAILED

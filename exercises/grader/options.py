@@ -1,0 +1,196 @@
+"""The command line of `./learn grade`."""
+
+import argparse
+import itertools
+import os
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import NoReturn
+
+from battery import Level, all_levels
+from checks import LEVEL_SECONDS, Budget
+from execution import MB
+from exercise import MY, Exercise, all_exercises
+from program import LIMITS, OURS
+from reports import FORMATS, Report, is_report
+
+WARNING = """\
+This is not a sandbox. Students' code runs with your permissions, so it can
+read or change your files, use the network, or forge its result. Grade on a
+disposable machine or in a container."""
+
+DEFAULTS = Budget()
+HELP = f"""\
+Usage: ./learn grade FOLDER [OPTION...]
+
+{WARNING}
+
+FOLDER has one entry for each student, named after them: a copy of their my/
+directory, a ZIP archive of it, or a .json file from "Export progress". Every
+answer is checked again, as the tutor checks it; progress.txt is ignored. An
+exercise is worth 1 point, and an own-Raft level 4 to 8.
+
+What to grade (default: everything; with one of these options, only its list):
+  --exercises LIST        Exercises, ranges or chapters, as in 1.2,2.1-2.4,3
+  --levels LIST           Own-Raft levels, as in 1-14,16; either list can be all
+
+Reports (default: grades.csv, or grades-2.csv and so on if that exists):
+  -o, --output FILE       Write a .csv, .json or .xml (JUnit) report, replacing
+                          the file; repeat the option for several reports
+  --format FORMAT         csv, json or junit (default: from FILE's extension)
+
+Limits for each exercise or level:
+  -j, --jobs N            Checks to run at once (default: the number of cores)
+  --time-limit SECONDS    CPU time (default: as in the tutor, {LIMITS.seconds} for C++,
+                          {OURS.seconds} for other exercises, and {LEVEL_SECONDS} for a level)
+  --fuzzer-time-limit SECONDS
+                          CPU time of level 16 (default: {DEFAULTS.fuzzer_time})
+  --wall-time-limit SECONDS
+                          Wall-clock time, for programs that block (default: 10
+                          times the CPU time limit, and at least 120)
+  --memory-limit MB       Address space (default: {DEFAULTS.memory // MB}; minimum: 256)
+  --output-limit MB       Output of a student's program (default: {DEFAULTS.output // MB})
+  --compile-time-limit SECONDS
+                          CPU time of the compiler (default: {DEFAULTS.compile_time})
+  --compile-memory-limit MB
+                          Compiler's address space (default: {DEFAULTS.compile_memory // MB})
+
+Exit codes: 0 every student has full marks; 1 all were graded, and some lost
+points; 2 wrong arguments; 4 the grader itself failed; 130 interrupted (the
+reports contain the finished results)."""
+
+
+class UsageError(Exception):
+    pass
+
+
+@dataclass(frozen=True)
+class Options:
+    folder: Path
+    exercises: list[Exercise]
+    levels: list[Level]
+    reports: list[Report]
+    jobs: int
+    budget: Budget
+
+
+class Parser(argparse.ArgumentParser):
+    def error(self, message: str) -> NoReturn:
+        raise UsageError(message)
+
+
+def whole_number(text: str, minimum: int = 1) -> int:
+    if not re.fullmatch(r"[0-9]{1,7}", text) or int(text) < minimum:
+        raise argparse.ArgumentTypeError(
+            f"expected a whole number from {minimum} to 9999999, found '{text}'")
+    return int(text)
+
+
+def memory_size(text: str) -> int:
+    return whole_number(text, 256) * MB  # with less, correct programs cannot start
+
+
+def select(option: str, lists: Sequence[str], numbers: Sequence[str]) -> set[str]:
+    """The numbers that the lists name. "2" also names 2.1, 2.2 and so on."""
+    def positions(word: str) -> list[int]:
+        found = [index for index, number in enumerate(numbers)
+                 if word in (number, number.split(".")[0], "all")]
+        if not found:
+            raise UsageError(f"{option}: there is no '{word}'; expected numbers or ranges from "
+                             f"{numbers[0]} to {numbers[-1]}, or all")
+        return found
+
+    chosen: set[str] = set()
+    for text in lists:
+        for part in re.split(r"[,\s]+", re.sub(r"\s*[-–]\s*", "-", text).strip(", ")):
+            first, dash, last = part.partition("-")
+            span = numbers[positions(first)[0]:positions(last if dash else first)[-1] + 1]
+            if not span:
+                raise UsageError(f"{option}: the range {part} is backwards; use {last}-{first}")
+            chosen.update(span)
+    return chosen
+
+
+def unused_reports(formats: Sequence[str]) -> list[Report]:
+    stems = itertools.chain(["grades"], (f"grades-{number}" for number in itertools.count(2)))
+    stem = next(stem for stem in stems
+                if not any(os.path.lexists(stem + FORMATS[name].extension) for name in formats))
+    return [Report(Path(stem + FORMATS[name].extension), FORMATS[name]) for name in formats]
+
+
+def choose_reports(files: Sequence[Path], formats: Sequence[str]) -> list[Report]:
+    if not files:
+        return unused_reports([*dict.fromkeys(formats)] or ["csv"])
+    if formats and len(formats) != len(files):
+        raise UsageError("give --format once for each --output, or not at all")
+    if formats:
+        return [Report(file, FORMATS[name]) for file, name in zip(files, formats)]
+    by_extension = {format.extension: format for format in FORMATS.values()}
+    for file in files:
+        if file.suffix.lower() not in by_extension:
+            raise UsageError(f"cannot tell the format of {file}; end its name in .csv, .json or "
+                             ".xml, or add --format")
+    return [Report(file, by_extension[file.suffix.lower()]) for file in files]
+
+
+def check_folder(folder: Path, exercises: Sequence[Exercise]) -> None:
+    if not folder.is_dir():
+        remedy = "unpack it first" if folder.is_file() else "give the folder of submissions"
+        raise UsageError(f"{folder} is not a folder; {remedy}")
+    if not os.access(folder, os.R_OK | os.X_OK):
+        raise UsageError(f"cannot read {folder}; check its permissions")
+    signs = ("my/progress.txt", "progress.txt", *(exercise.chapter for exercise in exercises))
+    if any(os.path.exists(folder / name) for name in signs):
+        raise UsageError(f"{folder} is a single submission; give the folder that contains it")
+
+
+def check_reports(reports: Sequence[Report], folder: Path) -> None:
+    files = [Path(os.path.realpath(report.file)) for report in reports]
+    for report, file in zip(reports, files):
+        if str(report.file) == "-" or (os.path.lexists(file) and not file.is_file()):
+            raise UsageError(f"{report.file} is not a regular file; give a name such as grades.csv")
+        if not file.parent.is_dir() or not os.access(file.parent, os.W_OK | os.X_OK):
+            raise UsageError(f"cannot write {report.file}; choose a writable folder with --output")
+        if files.count(file) > 1:
+            raise UsageError(f"{report.file} is given twice; name each report differently")
+        in_submission = folder.resolve() in file.parent.parents or (
+            folder.resolve() == file.parent and file.exists() and not is_report(file))
+        if in_submission or MY.resolve() in file.parents:
+            raise UsageError(f"writing {report.file} would change a submission or your my/; choose "
+                             "another place with --output")
+
+
+def parse(arguments: Sequence[str]) -> Options:
+    """Raises UsageError."""
+    parser = Parser(add_help=False, allow_abbrev=False)
+    parser.add_argument("folder", metavar="FOLDER", type=Path)
+    parser.add_argument("--exercises", action="append", default=[])
+    parser.add_argument("--levels", action="append", default=[])
+    parser.add_argument("-o", "--output", action="append", default=[], type=Path)
+    parser.add_argument("--format", action="append", default=[], choices=FORMATS)
+    parser.add_argument("-j", "--jobs", type=whole_number, default=len(os.sched_getaffinity(0)))
+    parser.add_argument("--time-limit", type=whole_number)
+    parser.add_argument("--fuzzer-time-limit", type=whole_number, default=DEFAULTS.fuzzer_time)
+    parser.add_argument("--wall-time-limit", type=whole_number)
+    parser.add_argument("--memory-limit", type=memory_size, default=DEFAULTS.memory)
+    parser.add_argument("--output-limit", type=whole_number, default=DEFAULTS.output // MB)
+    parser.add_argument("--compile-time-limit", type=whole_number, default=DEFAULTS.compile_time)
+    parser.add_argument("--compile-memory-limit", type=memory_size, default=DEFAULTS.compile_memory)
+    given = parser.parse_args(arguments)
+
+    exercises, levels = all_exercises(), all_levels()
+    check_folder(given.folder, exercises)
+    if given.exercises or given.levels:
+        chosen = select("--exercises", given.exercises, [one.number for one in exercises])
+        exercises = [exercise for exercise in exercises if exercise.number in chosen]
+        chosen = select("--levels", given.levels, [str(level.number) for level in levels])
+        levels = [level for level in levels if str(level.number) in chosen]
+    reports = choose_reports(given.output, given.format)
+    check_reports(reports, given.folder)
+    budget = Budget(time=given.time_limit, fuzzer_time=given.fuzzer_time_limit,
+                    compile_time=given.compile_time_limit, wall_time=given.wall_time_limit,
+                    memory=given.memory_limit, compile_memory=given.compile_memory_limit,
+                    output=given.output_limit * MB)
+    return Options(given.folder, exercises, levels, reports, given.jobs, budget)

@@ -1,0 +1,59 @@
+"""Linux process control, so that no program outlives the run that started it."""
+
+import contextlib
+import ctypes
+import fcntl
+import os
+import signal
+import termios
+from pathlib import Path
+
+PR_SET_PDEATHSIG = 1
+PR_SET_CHILD_SUBREAPER = 36
+LIBC = ctypes.CDLL(None, use_errno=True)
+
+
+def prctl(option: int, value: int) -> None:
+    if LIBC.prctl(option, *map(ctypes.c_ulong, (value, 0, 0, 0))) != 0:
+        raise OSError(ctypes.get_errno(), f"prctl: {os.strerror(ctypes.get_errno())}")
+
+
+def adopt_orphans() -> None:
+    """Makes this process the parent of orphaned descendants, even those that called setsid()."""
+    prctl(PR_SET_CHILD_SUBREAPER, 1)
+
+
+def die_with_parent() -> None:
+    prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
+
+
+def detach_from_terminal() -> None:
+    """Unlike setsid(), this keeps the scheduling group, so `nice ./learn grade` still works."""
+    os.setpgid(0, 0)
+    with contextlib.suppress(OSError), open("/dev/tty", "rb", buffering=0) as terminal:
+        fcntl.ioctl(terminal, termios.TIOCNOTTY)
+
+
+def children() -> list[int]:
+    found = []
+    for process in Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError, IndexError):  # it has just exited
+            parent = (process / "stat").read_bytes().rpartition(b")")[2].split()[1]
+            if int(parent) == os.getpid():
+                found.append(int(process.name))
+    return found
+
+
+def kill_descendants() -> bool:
+    """Kills and reaps all descendants; returns whether any was running. Needs adopt_orphans()."""
+    were_running = False
+    with contextlib.suppress(ChildProcessError):  # none is left
+        while True:
+            if os.waitpid(-1, os.WNOHANG)[0] == 0:
+                were_running = True
+                running = children()
+                for child in running:
+                    os.kill(child, signal.SIGKILL)
+                for child in running:
+                    os.waitpid(child, 0)
+    return were_running

@@ -1,0 +1,152 @@
+"""Writes the grades as CSV, JSON or JUnit XML."""
+
+import csv
+import io
+import json
+import os
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from xml.etree import ElementTree
+
+from escaping import multiline, one_line, spreadsheet_text, valid_unicode
+from results import Grade, Result, Status
+
+JSON_HEADING = "raft-grades"
+MAX_DETAILS_LENGTH = 300
+
+
+def details(grade: Grade) -> str:
+    """The first problem's message and the notes, as one short line."""
+    messages = [result.message for result in grade.problems[:1]] + grade.notes
+    text = one_line(" ".join(" ".join(messages).split()))
+    return text[:MAX_DETAILS_LENGTH] + (" ..." if text[MAX_DETAILS_LENGTH:] else "")
+
+
+def csv_row(grade: Grade) -> dict[str, str | int | None]:
+    row: dict[str, str | int | None] = {
+        "student": grade.student, "status": grade.status, "points": grade.points(),
+        "max points": grade.max_points}
+    kinds = {item.is_level for item in grade.results}
+    if False in kinds:
+        row["exercise points"] = grade.points(levels=False)
+    if True in kinds:
+        row["own-raft points"] = grade.points(levels=True)
+    for item, result in grade.results.items():
+        row[item.name] = result.points
+        if item.is_contest:
+            row[f"{item.name} score"] = result.contest_score
+    return row | {"problems": grade.problem_summary(), "details": details(grade)}
+
+
+def as_csv(grades: Sequence[Grade]) -> bytes:
+    rows = [csv_row(grade) for grade in grades]
+    text = io.StringIO(newline="")
+    writer = csv.writer(text, quoting=csv.QUOTE_NONNUMERIC)
+    writer.writerow(rows[0])
+    writer.writerows([spreadsheet_text(cell) if isinstance(cell, str) else cell
+                      for cell in row.values()] for row in rows)
+    return text.getvalue().encode("utf-8-sig")  # Excel needs the byte order mark to read UTF-8
+
+
+def json_result(result: Result) -> dict[str, object]:
+    item = result.item
+    contest = {"contest_score": result.contest_score} if item.is_contest else {}
+    return {"item": item.name, "title": item.title, "status": result.status,
+            "points": result.points, "max_points": item.max_points, **contest,
+            "message": multiline(result.message), "output": multiline(result.output),
+            "cpu_seconds": round(result.cpu_seconds, 2)}
+
+
+def as_json(grades: Sequence[Grade]) -> bytes:
+    students = [{"student": valid_unicode(grade.student), "status": grade.status,
+                 "points": grade.points(), "max_points": grade.max_points,
+                 "notes": [one_line(note) for note in grade.notes],
+                 "results": [json_result(result) for result in grade.results.values()]}
+                for grade in grades]
+    complete = all(grade.points() is not None for grade in grades)
+    report = {JSON_HEADING: 1, "complete": complete, "students": students}
+    return (json.dumps(report, ensure_ascii=False, indent=1) + "\n").encode()
+
+
+def junit_outcome(result: Result) -> str | None:
+    if result.passed:
+        return None
+    tags = {Status.GRADER_ERROR: "error", Status.NOT_GRADED: "skipped"}
+    return tags.get(result.status, "failure")
+
+
+def junit_counts(results: Sequence[Result]) -> dict[str, str]:
+    outcomes = [junit_outcome(result) for result in results]
+    return {"tests": str(len(results)), "failures": str(outcomes.count("failure")),
+            "errors": str(outcomes.count("error")), "skipped": str(outcomes.count("skipped")),
+            "time": f"{sum(result.cpu_seconds for result in results):.2f}"}
+
+
+def junit_suite(grade: Grade) -> ElementTree.Element:
+    student = one_line(grade.student)
+    suite = ElementTree.Element("testsuite", junit_counts([*grade.results.values()]), name=student)
+    properties = ElementTree.SubElement(suite, "properties")
+    for name, value in (("status", grade.status), ("points", grade.points()),
+                        ("max_points", grade.max_points)):
+        if value is not None:
+            ElementTree.SubElement(properties, "property", name=name, value=str(value))
+    for item, result in grade.results.items():
+        case = ElementTree.SubElement(suite, "testcase", classname=student,
+                                      name=f"{item.name}: {item.title}",
+                                      time=f"{result.cpu_seconds:.2f}")
+        if tag := junit_outcome(result):
+            outcome = ElementTree.SubElement(case, tag, message=str(result.status))
+            outcome.text = multiline(result.message)
+        if result.output:
+            ElementTree.SubElement(case, "system-out").text = multiline(result.output)
+    if grade.notes:
+        ElementTree.SubElement(suite, "system-err").text = "\n".join(map(one_line, grade.notes))
+    return suite
+
+
+def as_junit(grades: Sequence[Grade]) -> bytes:
+    results = [result for grade in grades for result in grade.results.values()]
+    suites = ElementTree.Element("testsuites", junit_counts(results))
+    suites.extend([junit_suite(grade) for grade in grades])
+    ElementTree.indent(suites)
+    document: bytes = ElementTree.tostring(suites, encoding="utf-8", xml_declaration=True)
+    return document + b"\n"
+
+
+@dataclass(frozen=True)
+class Format:
+    extension: str
+    encode: Callable[[Sequence[Grade]], bytes]
+
+
+FORMATS = {"csv": Format(".csv", as_csv), "json": Format(".json", as_json),
+           "junit": Format(".xml", as_junit)}
+
+
+@dataclass(frozen=True)
+class Report:
+    file: Path
+    format: Format
+
+    def write(self, grades: Sequence[Grade]) -> None:
+        """Replaces the file atomically. Raises OSError."""
+        file = self.file.resolve()
+        temporary = file.with_name(f".grades-{os.getpid()}.tmp")
+        try:
+            temporary.write_bytes(self.format.encode(grades))
+            if file.exists():
+                temporary.chmod(file.stat().st_mode)
+            temporary.replace(file)
+        finally:
+            temporary.unlink(missing_ok=True)
+
+
+def is_report(file: Path) -> bool:
+    """Whether a file next to the submissions is a roster or an earlier run's report."""
+    if not file.is_file():
+        return False
+    if file.suffix.lower() == ".json" and os.access(file, os.R_OK):
+        with file.open("rb") as stream:
+            return JSON_HEADING.encode() in stream.read(32)
+    return file.suffix.lower() in (".csv", ".xml")

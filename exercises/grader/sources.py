@@ -1,0 +1,147 @@
+"""Lists and reads the files of a folder, a ZIP archive or an exported progress file, within fixed
+limits. Nothing here writes a file or follows a symbolic link."""
+
+import json
+import os
+import stat
+import struct
+import zipfile
+import zlib
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import ExitStack
+from dataclasses import dataclass
+from functools import partial
+from io import BytesIO
+from itertools import islice
+from pathlib import Path, PurePosixPath
+from typing import IO
+
+from carried import HEADING
+from execution import MB
+from exercise import Exercise
+
+MAX_ARCHIVE_SIZE = 50 * MB
+MAX_FILE_SIZE = MB
+MAX_ENTRIES = 20_000
+MAX_DEPTH = 32
+IGNORED = {"__MACOSX", ".DS_Store", "Thumbs.db", "desktop.ini", ".git", "node_modules"}
+ZIP_ERRORS = (zipfile.BadZipFile, zlib.error, EOFError, NotImplementedError, OSError, ValueError,
+              OverflowError, struct.error)
+# zipfile cannot bound the memory that the other methods take.
+ZIP_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
+
+
+class Malformed(Exception):
+    """A submission, or one file of it, cannot be graded."""
+
+
+@dataclass(frozen=True)
+class Entry:
+    path: PurePosixPath
+    size: int
+    open: Callable[[], IO[bytes]]
+    problem: str = ""  # completes a sentence about the file, such as "is a symbolic link"
+
+    def read(self) -> bytes:
+        """Raises Malformed, with the end of a sentence about the file."""
+        if self.problem:
+            raise Malformed(self.problem)
+        if self.size > MAX_FILE_SIZE:
+            raise Malformed(f"is larger than {MAX_FILE_SIZE // MB} MB")
+        try:
+            with self.open() as stream:
+                return stream.read(MAX_FILE_SIZE)  # an archive can lie about the size
+        except ZIP_ERRORS as error:
+            raise Malformed(f"cannot be read ({getattr(error, 'strerror', None) or error})")
+
+
+def is_ignored(name: str) -> bool:
+    return name in IGNORED or name.startswith("._")
+
+
+def problem_with_type(mode: int) -> str:
+    if stat.S_ISLNK(mode):
+        return "is a symbolic link"
+    return "" if stat.S_IFMT(mode) in (0, stat.S_IFREG) else "is not a regular file"
+
+
+def file_entry(path: PurePosixPath, file: Path) -> Entry:
+    status = file.lstat()
+    return Entry(path, status.st_size, lambda: file.open("rb"), problem_with_type(status.st_mode))
+
+
+def checked(entries: Iterable[Entry]) -> list[Entry]:
+    found = list(islice(entries, MAX_ENTRIES + 1))
+    if len(found) > MAX_ENTRIES:
+        raise Malformed(f"The submission has more than {MAX_ENTRIES:,} files. Submit only my/.")
+    return sorted(found, key=lambda entry: entry.path)
+
+
+def check_depth(path: PurePosixPath) -> None:
+    if len(path.parts) > MAX_DEPTH:
+        raise Malformed(f"The submission's folders are nested more than {MAX_DEPTH} deep.")
+
+
+def list_folder(top: Path) -> list[Entry]:
+    def walk(folder: PurePosixPath) -> Iterator[Entry]:
+        check_depth(folder)
+        for name in os.listdir(top / folder):
+            if is_ignored(name):
+                continue
+            if stat.S_ISDIR((top / folder / name).lstat().st_mode):
+                yield from walk(folder / name)
+            else:
+                yield file_entry(folder / name, top / folder / name)
+
+    try:
+        return checked(walk(PurePosixPath()))
+    except OSError as error:
+        raise Malformed(f"{error.filename} cannot be read ({error.strerror}).")
+
+
+def zip_entries(archive: zipfile.ZipFile) -> Iterator[Entry]:
+    for member in archive.infolist():
+        name = member.filename.replace("\\", "/")  # as older versions of PowerShell write it
+        path = PurePosixPath(name)
+        if path.is_absolute() or ".." in path.parts:
+            raise Malformed(f"The archive has a path that leads outside it: {name}")
+        if name.endswith("/") or not path.parts or any(map(is_ignored, path.parts)):
+            continue
+        check_depth(path)
+        if member.flag_bits & 1:
+            raise Malformed("The archive is encrypted. Create it again without a password.")
+        if member.compress_type not in ZIP_METHODS:
+            raise Malformed("The archive's compression method is not Deflate. Unpack it into a "
+                            "folder with the student's name.")
+        yield Entry(path, member.file_size, partial(archive.open, member),
+                    problem_with_type(member.external_attr >> 16))
+
+
+def list_zip(entry: Entry, cleanup: ExitStack) -> list[Entry]:
+    """The entries can be read until `cleanup` is closed."""
+    if entry.problem:
+        raise Malformed(f"{entry.path} {entry.problem}.")
+    if entry.size > MAX_ARCHIVE_SIZE:
+        raise Malformed(f"{entry.path} is over {MAX_ARCHIVE_SIZE // MB} MB. Submit only my/.")
+    try:
+        stream = cleanup.enter_context(entry.open())
+        return checked(zip_entries(cleanup.enter_context(zipfile.ZipFile(stream))))
+    except ZIP_ERRORS as error:
+        raise Malformed(f"{entry.path} is not a readable ZIP archive ({error}). Submit it again.")
+
+
+def list_export(entry: Entry, exercises: Iterable[Exercise]) -> list[Entry]:
+    """The answers in a file from "Export progress". Its claims to have solved them are ignored."""
+    try:
+        export = json.loads(entry.read())
+        if export[HEADING] == 1:
+            return [Entry(PurePosixPath(exercise.name, exercise.file), len(answer),
+                          partial(BytesIO, answer.encode()))
+                    for exercise in exercises if exercise.is_judged_anywhere
+                    and (answer := export["exercises"].get(exercise.name, {}).get("mine"))]
+    except Malformed as problem:
+        raise Malformed(f"{entry.path} {problem}.")
+    except (ValueError, LookupError, TypeError, AttributeError, RecursionError):
+        pass
+    raise Malformed(f"{entry.path} is not a progress file. Create one with \"Export progress\" on "
+                    "the Exercises page.")

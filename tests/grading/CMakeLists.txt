@@ -1,0 +1,8 @@
+# The grader uses the tutor's build, and limits the address space, which sanitizers cannot live with.
+if(NOT RAFT_PROVES_EXERCISES_IN_CPP)
+  return()
+endif()
+
+add_test(NAME grading.quick COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/grader_test.py)
+add_test(NAME grading.class COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/class_test.py)
+set_tests_properties(grading.class PROPERTIES RESOURCE_LOCK build-folder)

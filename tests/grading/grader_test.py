@@ -1,0 +1,362 @@
+#!/usr/bin/python3
+"""The parts of `./learn grade`, and whole runs that need no compiler."""
+
+import csv
+import io
+import json
+import os
+import re
+import select
+import signal
+import stat
+import unittest
+import zipfile
+from dataclasses import replace
+from pathlib import PurePosixPath
+from xml.etree import ElementTree
+
+from classroom import (EXERCISES, OWN_RAFT, ROOT, Classroom, inside, path_of, processes_in,
+                       result_of, snapshot, solutions, starters, statuses)
+
+import checks
+import console
+import options
+import reports
+import sources
+from escaping import spreadsheet_text
+from execution import MB, Limits, execute
+from processes import adopt_orphans
+from program import RAFT
+from results import Grade, Item, Result, Status
+from submissions import Unpacker, find_submissions
+from workers import Task, run_tasks
+
+ANSWERS = solutions("1.2")
+ITEM = Item("exercise 1.1", "Majority", 1)
+LEVEL = Item("level 4", "Agreement", 6, is_level=True)
+
+
+class InClassroom(unittest.TestCase):
+    def setUp(self):
+        self.room = Classroom(self.addCleanup)
+
+
+class Unpacking(InClassroom):
+    def unpack(self, source):
+        workspace = self.room.work / str(len(os.listdir(self.room.work)))
+        return Unpacker([*EXERCISES.values()]).unpack(source, workspace)
+
+    def assert_unpacks(self, source, files):
+        submission = self.unpack(source)
+        self.assertEqual(submission.error, "")
+        self.assertEqual({str(path): (submission.workspace / "my" / path).read_bytes()
+                          for path in submission.files}, files)
+        return submission
+
+    def assert_malformed(self, source, message, file=path_of("1.2")):
+        status, found = self.unpack(source).problem_with(PurePosixPath(file))
+        self.assertEqual(status, Status.MALFORMED)
+        self.assertIn(message, found)
+
+    def test_my_is_found_at_any_depth(self):
+        self.assert_unpacks(self.room.add("a", ANSWERS), ANSWERS)
+        self.assert_unpacks(self.room.add("b", inside("my", ANSWERS)), ANSWERS)
+        self.assert_unpacks(self.room.add("c", inside("hw 1/raft/my", ANSWERS)), ANSWERS)
+
+    def test_archives_from_macos_windows_and_course_platforms(self):
+        mac = inside("hw/my", ANSWERS | {".DS_Store": "x"}) | inside("__MACOSX/hw/my", ANSWERS)
+        self.assert_unpacks(self.room.add_zip("a.zip", mac), ANSWERS)
+        windows = {path.replace("/", "\\"): text for path, text in inside("my", ANSWERS).items()}
+        self.assert_unpacks(self.room.add_zip("b.ZIP", windows), ANSWERS)
+        self.assert_unpacks(self.room.add_zip("Ada_1_file/my.zip", ANSWERS).parent, ANSWERS)
+
+    def test_own_raft_may_come_without_its_folder(self):
+        files = {"own_raft.h": b"// a", "parts/log.h": b"// b"}
+        self.assert_unpacks(self.room.add("a", files), inside("own-raft", files))
+
+    def test_an_export_gives_its_answers_but_not_its_claims(self):
+        export = {"raft-exercises": 1, "exercises": {
+            EXERCISES["1.2"].name: {"mine": ANSWERS[path_of("1.2")].decode()},
+            EXERCISES["2.3"].name: {"solved": "2026-01-01"}, "../x": {"mine": "x"}}}
+        self.assert_unpacks(self.room.add("a", {"x.json": json.dumps(export)}), ANSWERS)
+        for number, text in enumerate(("{", "[]", "[" * 100_000, '{"raft-exercises": 1}')):
+            self.assert_malformed(self.room.add(str(number), {"x.json": text}), "not a progress")
+
+    def test_a_second_copy_is_reported(self):
+        backup = inside("my", ANSWERS) | inside("my copy", starters("1.2"))
+        self.assertEqual(self.assert_unpacks(self.room.add("a", backup), ANSWERS).notes,
+                         ["Graded my/ and ignored my copy."])
+        two = inside("v1/my", ANSWERS) | inside("v2/my", ANSWERS)
+        self.assert_malformed(self.room.add("b", two), "several copies of my/: v1/my, v2/my")
+
+    def test_the_repositorys_own_test_data_is_not_a_submission(self):
+        clone = self.room.add("a", inside("raft/tests/compat/0.1/my", ANSWERS))
+        self.assert_malformed(clone, "no exercise files")
+
+    def test_a_wrong_name_is_pointed_out(self):
+        folder = self.room.add("a", solutions("2.3") | {EXERCISES["1.2"].name + "/Answers.txt": "x"})
+        self.assert_malformed(folder, "has no answers.txt. It contains Answers.txt")
+        self.assertIn("Answers.txt", self.unpack(folder).notes[0])
+        self.assertEqual(self.unpack(folder).problem_with(PurePosixPath(OWN_RAFT))[0], "missing")
+
+    def test_links_and_special_files_are_not_opened(self):
+        file = self.room.add("a", ANSWERS | solutions("2.3")) / path_of("1.2")
+        file.unlink()
+        file.symlink_to(EXERCISES["1.2"].solution)
+        self.assert_malformed(self.room.folder / "a", "is a symbolic link")
+        file.unlink()
+        os.mkfifo(file)
+        self.assert_malformed(self.room.folder / "a", "is not a regular file")
+        file.unlink()
+        file.parent.rmdir()
+        file.parent.symlink_to(EXERCISES["1.2"].solution.parent)
+        self.assert_malformed(self.room.folder / "a", "is a symbolic link")
+        link = zipfile.ZipInfo(path_of("1.2"))
+        link.external_attr = stat.S_IFLNK << 16
+        self.assert_malformed(self.room.add_zip("b.zip", {link: "x"}), "is a symbolic link")
+        os.mkfifo(self.room.folder / "c.zip")
+        self.assert_malformed(self.room.folder / "c.zip", "is not a regular file")
+
+    def test_an_archive_cannot_write_outside_the_workspace(self):
+        for path in ("../../../escaped", "my\\..\\..\\..\\escaped", f"{self.room.top}/escaped"):
+            self.assert_malformed(self.room.add_zip("a.zip", ANSWERS | {path: "x"}), "outside")
+        self.assertEqual(list(self.room.top.rglob("escaped")), [])
+
+    def test_size_limits(self):
+        large = {path_of("1.2"): bytes(MB + 1)}
+        self.assert_malformed(self.room.add_zip("a.zip", large), "larger than 1 MB")
+        self.assert_unpacks(self.room.add("b", ANSWERS | {"core": bytes(MB + 1)}), ANSWERS)
+        many = ANSWERS | {str(number): "" for number in range(2000)}
+        self.assert_malformed(self.room.add_zip("c.zip", many), "more than 2,000 files")
+        heavy = ANSWERS | {str(number): bytes(MB) for number in range(32)}
+        self.assert_malformed(self.room.add_zip("d.zip", heavy), "32 MB")
+        os.truncate(self.room.folder / "a.zip", sources.MAX_ARCHIVE_SIZE + 1)
+        self.assert_malformed(self.room.folder / "a.zip", "over 50 MB")
+        self.assert_malformed(self.room.add("e", inside("x/" * 40 + "my", ANSWERS)), "nested")
+
+    def test_unusable_archives(self):
+        self.assert_malformed(self.room.add_zip("a.zip", ANSWERS, zipfile.ZIP_BZIP2), "not Deflate")
+        clash = ANSWERS | {"x": "", "x/y": ""}
+        self.assert_malformed(self.room.add_zip("b.zip", clash), "cannot be unpacked")
+
+    def test_a_damaged_archive_is_rejected_or_gives_the_original(self):
+        archive = self.room.add_zip("a.zip", {OWN_RAFT: "// " + "raft " * 9})
+        original = archive.read_bytes()
+        for position in range(len(original)):
+            damaged = bytearray(original)
+            damaged[position] ^= 0xFF
+            archive.write_bytes(damaged)
+            submission = self.unpack(archive)
+            if not submission.problem_with(PurePosixPath(OWN_RAFT)):
+                self.assertEqual((submission.workspace / "my" / OWN_RAFT).read_bytes(),
+                                 b"// " + b"raft " * 9)
+
+    def test_students_are_sorted_and_no_two_share_a_name(self):
+        self.room.add(".", dict.fromkeys(("bob.zip", "Cy.zip", "ada.zip", "x.rar", ".hidden"), ""))
+        self.room.add("bob", {})
+        self.room.add("__MACOSX", {})
+        self.assertEqual([*find_submissions(self.room.folder, [])],
+                         ["ada", "bob", "bob.zip", "Cy", "x.rar"])
+
+
+class Limiting(InClassroom):
+    LIMITS = Limits(cpu_seconds=60, wall_seconds=600, memory=256 * MB, output=MB, file_size=MB)
+
+    def shell(self, script, **limits):
+        adopt_orphans()
+        return execute(["sh", "-c", script], replace(self.LIMITS, **limits), self.room.work)
+
+    def test_each_limit_has_its_status(self):
+        for script, limits, status in (
+                ("while :; do :; done", {"cpu_seconds": 1}, Status.TIMEOUT),
+                ("exec sleep 600", {"wall_seconds": 0}, Status.WALL_TIMEOUT),
+                ("exec yes", {}, Status.OUTPUT_LIMIT),
+                ("exec head -c 2000000 /dev/zero >file", {}, Status.FILE_LIMIT)):
+            self.assertEqual(self.shell(script, **limits).exceeded_limit(False)[0], status)
+        self.assertIsNone(self.shell("exit 3").exceeded_limit(False))
+        self.assertEqual(self.shell("ulimit -v").done.printed.text, f"{256 * 1024}\n")
+
+    def test_only_the_ends_of_a_long_output_are_kept(self):
+        printed = self.shell("seq 100000").done.printed
+        self.assertLessEqual(len(printed.begin + printed.end), 2 * self.LIMITS.kept_output)
+        self.assertRegex(printed.shown(), r"(?s)\A1\n.*\n100000\Z")
+
+    def test_a_child_in_another_session_is_killed(self):
+        execution = self.shell("mkfifo f; setsid sh -c 'echo >f; exec sleep 600' & read x <f")
+        self.assertTrue(execution.left_processes)
+        self.assertEqual(processes_in(self.room.top), [])
+        self.assertFalse(self.shell("true | true").left_processes)
+
+    def test_the_teachers_environment_is_not_passed_on(self):
+        os.environ["GTEST_FILTER"] = "nothing"
+        self.addCleanup(os.environ.pop, "GTEST_FILTER")
+        self.assertNotIn("GTEST_FILTER", self.shell("env").done.printed.text)
+
+    def test_the_defaults_equal_those_of_the_own_raft_program(self):
+        source = (ROOT / "exercises/own-raft/battery/program.cpp").read_text(encoding="utf-8")
+        self.assertIn(f"longest_level = {checks.LEVEL_SECONDS}, "
+                      f"longest_campaign = {checks.FUZZER_SECONDS};", source)
+        self.assertIn(f"most_memory = rlim_t{{{checks.Budget().memory >> 30}}} << 30;", source)
+
+    def test_a_worker_that_dies_costs_only_its_unfinished_items(self):
+        def dies():
+            yield Result(ITEM, Status.PASSED, passed=True)
+            os.kill(os.getpid(), signal.SIGKILL)
+
+        first, second = (Grade(name, {item: Result(item, Status.NOT_GRADED)
+                                      for item in (ITEM, LEVEL)}) for name in "ab")
+        list(run_tasks([Task(first, [ITEM, LEVEL], dies),
+                        Task(second, [ITEM], lambda: [Result(ITEM, Status.FAILED)])], 1))
+        self.assertEqual([result.status for result in first.results.values()],
+                         [Status.PASSED, Status.GRADER_ERROR])
+        self.assertEqual(second.results[ITEM].status, Status.FAILED)
+
+
+class Reporting(unittest.TestCase):
+    NAMES = ["=1+1", 'O"Neil, Jo', "a\r\nb\x1b[2J", os.fsdecode(b"Jos\xe9"), "李 Zoë", "<&]]>"]
+    TEXT = "=cmd;=1+1\x00\x1b[31m\ufffe\x9b\n@x"
+
+    def grades(self):
+        return [Grade(name, {ITEM: Result(ITEM, Status.CRASHED, self.TEXT, output=self.TEXT),
+                             LEVEL: Result(LEVEL, Status.PASSED, passed=True)}, [name])
+                for name in self.NAMES]
+
+    def test_what_a_spreadsheet_would_convert_gets_an_apostrophe(self):
+        for text in ("=A1", "+1", "-1", "@x", " =A1", "007", "1e5", "3-4", "1/2", "12:30", "5%",
+                     "$5", "(5)", ".5", "#N/A", "TRUE", "false", "MARCH1", "Sep-2", "May 5", "'x",
+                     "＝1", "Mon, 5 Jan 2026"):
+            self.assertEqual(spreadsheet_text(text), "'" + text)
+        self.assertEqual(spreadsheet_text("\t=1"), "'\\x09=1")
+        self.assertEqual(spreadsheet_text("\r=1"), "'\\x0d=1")
+        for text in ("", "Ada", "May", "Mary2", "s1234567", "Zoë", "李雷", "Truman", "Ann-Marie"):
+            self.assertEqual(spreadsheet_text(text), text)
+
+    def test_csv_has_text_names_and_numeric_points(self):
+        content = reports.as_csv(self.grades())
+        self.assertTrue(content.startswith(b"\xef\xbb\xbf"))
+        text = io.StringIO(content.decode("utf-8-sig"), newline="")
+        rows = list(csv.DictReader(text, quoting=csv.QUOTE_NONNUMERIC))
+        self.assertEqual([row["student"] for row in rows], [
+            "'=1+1", 'O"Neil, Jo', "a\\x0d\\x0ab\\x1b[2J", "Jos\\xe9", "李 Zoë", "'<&]]>"])
+        self.assertEqual(rows[4], {
+            "student": "李 Zoë", "status": "crashed", "points": 6, "max points": 7,
+            "exercise points": 0, "own-raft points": 6, "exercise 1.1": 0, "level 4": 6,
+            "problems": "crashed: exercise 1.1",
+            "details": "'=cmd;'=1+1\\x00\\x1b[31m\\ufffe\\x9b @x 李 Zoë"})
+
+    def test_json_has_the_exact_names(self):
+        students = json.loads(reports.as_json(self.grades()))["students"]
+        self.assertEqual([student["student"] for student in students],
+                         [*self.NAMES[:3], "Jos\\xe9", *self.NAMES[4:]])
+
+    def test_junit_is_well_formed(self):
+        suites = ElementTree.fromstring(reports.as_junit(self.grades()))
+        self.assertEqual((suites.get("tests"), suites.get("failures")), ("12", "6"))
+        self.assertEqual([suite.get("name") for suite in suites][3:],
+                         ["Jos\\xe9", "李 Zoë", "<&]]>"])
+        self.assertEqual(suites.find(".//failure").get("message"), "crashed")
+        self.assertEqual(suites.findtext(".//system-out"),
+                         "=cmd;=1+1\\x00\\x1b[31m\\ufffe\\x9b\n@x")
+
+    def test_the_summary_has_no_control_characters(self):
+        text = re.sub(r"\x1b\[(0|1|2|31)m", "", console.summary(self.grades()))
+        self.assertTrue(text.replace("\n", "").isprintable(), text)
+        self.assertIn("b\\x1b[2J", text)
+
+
+class Selecting(unittest.TestCase):
+    def test_numbers_ranges_and_chapters(self):
+        chosen = options.select("--exercises", ["1, 4.9–4.11", "13.3"], [*EXERCISES])
+        self.assertEqual(chosen, {"1.1", "1.2", "1.3", "1.4", "4.9", "4.10", "4.11", "13.3"})
+        self.assertEqual(options.select("--levels", ["all"], ["1", "2"]), {"1", "2"})
+        for text in ("", "1.9", "2-1", "1-", "x"):
+            self.assertRaises(options.UsageError, options.select, "--x", [text], [*EXERCISES])
+
+
+class WholeRuns(InClassroom):
+    def test_answers_are_run_and_progress_is_ignored(self):
+        self.room.add("bob", starters("1.2") | {
+            "progress.txt": "".join(f"{one.name} solved 2026-01-01\n" for one in EXERCISES.values())})
+        self.room.add("ada", solutions("1.2", "2.3"))
+        before = snapshot(self.room.folder)
+        done = self.room.grade("--exercises", "1.2,2.3", "-o", "out.CSV", "-o", "out.xml")
+        self.assertEqual(done.returncode, 1, done.stderr)
+        self.assertTrue(done.stderr.startswith("This is not a sandbox."))
+        self.assertRegex(done.stdout, r"ada +2/2  passed\nbob +0/2  failed\n")
+        self.assertEqual(statuses(self.room.students()["bob"]),
+                         {"exercise 1.2": "failed", "exercise 2.3": "missing"})
+        self.assertIn(b'"ada","passed",2,2,', (self.room.top / "out.CSV").read_bytes())
+        self.assertEqual(ElementTree.parse(self.room.top / "out.xml").getroot().get("tests"), "4")
+        self.assertEqual(snapshot(self.room.folder), before)
+        self.assertEqual(os.listdir(self.room.work), [])
+
+    def test_full_marks_exit_with_0_and_the_default_report_replaces_nothing(self):
+        self.room.add("ada", ANSWERS)
+        self.room.add(".", {"roster.csv": "ada"})
+        (self.room.top / "grades.csv").write_bytes(b"edited by hand")
+        self.assertEqual(self.room.run(self.room.folder, "--exercises", "1.2").returncode, 0)
+        self.assertEqual((self.room.top / "grades.csv").read_bytes(), b"edited by hand")
+        self.assertIn(b'"ada"', (self.room.top / "grades-2.csv").read_bytes())
+
+    def test_a_grader_failure_exits_with_4_and_gives_no_points(self):
+        self.room.add("ada", ANSWERS)
+        done = self.room.grade("--exercises", "1.2", RAFT_PROGRAM=str(self.room.top / "absent"))
+        self.assertEqual(done.returncode, 4)
+        ada = self.room.students()["ada"]
+        self.assertEqual((ada["status"], ada["points"]), ("grader-error", None))
+
+    def test_wrong_arguments_are_rejected_before_anything_runs(self):
+        ada = self.room.add("ada", ANSWERS)
+        archive = self.room.add_zip("bob.zip", ANSWERS)
+        for arguments, message in (
+                ([self.room.top / "absent"], "is not a folder"), ([ada], "single submission"),
+                ([archive], "unpack it first"),
+                *(([self.room.folder, *rest], message) for rest, message in (
+                    (["--levels", "25"], "from 1 to 24"), (["-j", "0"], "whole number"),
+                    (["-o", "x.txt"], "cannot tell the format"),
+                    (["-o", self.room.top / "absent/x.csv"], "cannot write"),
+                    (["-o", self.room.work, "--format", "csv"], "not a regular file"),
+                    (["-o", archive, "--format", "csv"], "would change a submission"),
+                    (["-o", ada / "x.csv"], "would change a submission")))):
+            with self.assertRaisesRegex(options.UsageError, message):
+                options.parse([*map(str, arguments)])
+        done = self.room.run(self.room.work)
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("has no submissions", done.stderr)
+
+    def test_help_warns_and_fits_80_columns(self):
+        self.assertIn("This is not a sandbox.", options.HELP)
+        self.assertLessEqual(max(map(len, options.HELP.splitlines())), 80)
+
+    def test_ctrl_c_stops_everything_and_keeps_finished_results(self):
+        self.room.add("ada", ANSWERS)
+        self.room.add("bob", {path_of("1.2"): "BLOCK"})
+        started = self.room.top / "started"
+        os.mkfifo(started)
+        simulator = self.room.top / "raft"
+        simulator.write_text(f"""#!/bin/sh
+            grep -q BLOCK "$2" || exec "{RAFT}" "$@"
+            setsid sleep 600 &
+            echo >"{started}"
+            exec sleep 600""", encoding="utf-8")
+        simulator.chmod(0o755)
+        fifo = os.open(started, os.O_RDWR)
+        self.addCleanup(os.close, fifo)
+        # Background jobs inherit an ignored SIGINT, which the grader would respect.
+        signal.signal(signal.SIGINT, signal.default_int_handler)
+        with self.room.start(self.room.folder, "--exercises", "1.2", "-j", "1", "-o", "out.json",
+                             RAFT_PROGRAM=str(simulator)) as grader:
+            self.assertTrue(select.select([fifo], [], [], 300)[0])
+            grader.send_signal(signal.SIGINT)
+            grader.communicate()
+        self.assertEqual(grader.returncode, 130)
+        self.assertFalse(self.room.report()["complete"])
+        students = self.room.students()
+        self.assertEqual((students["ada"]["points"], students["bob"]["points"]), (1, None))
+        self.assertEqual(result_of(students["bob"], "exercise 1.2")["status"], "not-graded")
+        self.assertEqual(processes_in(self.room.work), [])
+        self.assertEqual(os.listdir(self.room.work), [])
+
+
+if __name__ == "__main__":
+    unittest.main()
