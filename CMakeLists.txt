@@ -7,6 +7,13 @@ set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 if(PROJECT_IS_TOP_LEVEL)
+  # Without a preset, build as the preset `release` does.
+  get_property(RAFT_MULTI_CONFIG GLOBAL PROPERTY GENERATOR_IS_MULTI_CONFIG)
+  if(NOT CMAKE_BUILD_TYPE AND NOT RAFT_MULTI_CONFIG)
+    set(CMAKE_BUILD_TYPE Release CACHE STRING "Release, Debug, or None for no flags" FORCE)
+  endif()
+  option(CMAKE_UNITY_BUILD "Compile each directory as one translation unit" ON)
+  option(BUILD_TESTING "Build the tests, if GoogleTest is installed" ON)
   set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
   set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
   # Warnings are recorded, and the test build.warnings fails on them.
@@ -74,16 +81,17 @@ endif()
 add_subdirectory(code)
 
 # Exercises in C++ are proved in the build that readers use, and in no other: there the tutor looks.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_BINARY_DIR STREQUAL "${PROJECT_SOURCE_DIR}/build")
+if(BUILD_TESTING AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU"
+    AND CMAKE_BINARY_DIR STREQUAL "${PROJECT_SOURCE_DIR}/build")
   set(RAFT_PROVES_EXERCISES_IN_CPP ON)
 endif()
 
 # The program needs no test, and most exercises need none.
 find_package(GTest QUIET)
 enable_testing()
-if(TARGET GTest::gmock)
+if(BUILD_TESTING AND TARGET GTest::gmock)
   add_subdirectory(tests)
-else()
+elseif(BUILD_TESTING)
   message(STATUS "No tests: GoogleTest is missing (./learn test installs it)")
 endif()
 add_subdirectory(exercises)

@@ -132,3 +132,4 @@ add_subdirectory(live)
 add_subdirectory(cli)
 add_subdirectory(service)
 add_subdirectory(playground)
+add_subdirectory(packaging) # last, because its install step runs the installed programs

@@ -17,6 +17,7 @@
 #include "cli/console/exit_code.h"
 #include "cli/console/interrupt.h"
 #include "cli/console/telling.h"
+#include "cli/files/installation.h"
 #include "cli/files/trace_file.h"
 #include "cli/processes/members.h"
 #include "core/random.h"
@@ -113,9 +114,9 @@ std::optional<Trace> three_processes(Telling& tell) {
   tell.heading("Failover with real processes");
   const auto program = Members::program();
   if (!program) {
-    tell.say(
-        "This section is skipped, because it needs the server program, raftd. Run './learn serve' "
-        "to build it.");
+    tell.say(fmt::format(
+        "This section is skipped, because it needs the server program, raftd. {}",
+        data_directory() ? "Install it beside raft." : "Run './learn serve' to build it."));
     return std::nullopt;
   }
   tell.say(

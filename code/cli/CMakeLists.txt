@@ -2,6 +2,12 @@
 find_path(READLINE_HEADERS readline/readline.h REQUIRED)
 find_library(READLINE_LIBRARY readline REQUIRED)
 
+# An installed program finds its data files relative to itself.
+cmake_path(RELATIVE_PATH CMAKE_INSTALL_FULL_DATADIR BASE_DIRECTORY ${CMAKE_INSTALL_FULL_BINDIR}
+  OUTPUT_VARIABLE DATA_FROM_BIN)
+set_source_files_properties(files/installation.cpp PROPERTIES
+  COMPILE_DEFINITIONS RAFT_DATA_FROM_BIN="${DATA_FROM_BIN}/${PROJECT_NAME}")
+
 # The first demo and the console code that it uses. raft-demo runs it before the rest is compiled.
 file(GLOB FIRST_DEMO ${PROJECT_SOURCE_DIR}/chapters/06-cluster/demo.cpp)
 file(GLOB DEMO_CONSOLE console/as_typed.cpp console/program_errors.cpp console/refuse.cpp
@@ -36,7 +42,9 @@ install(TARGETS raft-program RUNTIME COMPONENT program)
 
 # The simulation of whole members is a program of its own, so that `raft` need not wait for it.
 add_executable(raft-member-sim EXCLUDE_FROM_ALL member_sim/main.cpp console/as_typed.cpp
-  console/program_errors.cpp console/refuse.cpp files/player_page.cpp files/whole_file.cpp)
+  console/program_errors.cpp console/refuse.cpp files/installation.cpp files/player_page.cpp
+  files/whole_file.cpp)
 target_link_libraries(raft-member-sim PRIVATE raft-member-simulation raft-member-switchable
   raft-player CLI11::CLI11)
 optimise(-O1 raft-member-sim)
+install(TARGETS raft-member-sim RUNTIME COMPONENT program OPTIONAL)

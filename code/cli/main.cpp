@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <string>
 #include <vector>
@@ -12,7 +13,9 @@
 #include "cli/console/as_typed.h"
 #include "cli/console/program_errors.h"
 #include "cli/console/refuse.h"
+#include "cli/files/installation.h"
 #include "cli/files/whole_file.h"
+#include "cli/processes/tutor_process.h"
 #include "text/nearest_word.h"
 
 namespace raft {
@@ -29,7 +32,7 @@ the expected results. A node is the version of Raft that the simulated servers
 run. A rule is a part of a node that you can disable, to see why Raft needs it.
 The plain-* nodes run the code that chapters 2 to 5 explain.
 
-Start with these, in the root of the repository:
+Start with these{}:
   raft demo 2
       Watch a cluster elect a leader.
   raft run diagrams/02-election/basic-election.raft
@@ -44,7 +47,7 @@ Start with these, in the root of the repository:
       List the nodes and their rules.
 
 'raft COMMAND --help' describes a command and gives examples.
-
+{}
 Exit codes:
   0    Success.
   1    A violation was found.
@@ -55,8 +58,20 @@ Exit codes:
 
 docs/exit-codes.md gives the details for each command and the input limits.)";
 
+constexpr const char* about_installed_files = R"(
+The book's scenarios are installed, and a path such as diagrams/02-election
+works in any directory. If it does not exist there, it is read from
+{}.
+)";
+
+std::string footer() {
+  const auto& data = data_directory();
+  if (!data) return fmt::format(examples, ", in the root of the repository", "");
+  return fmt::format(examples, "", fmt::format(about_installed_files, data->string()));
+}
+
 void add_commands(CLI::App& app, Chosen& chosen) {
-  app.footer(examples);
+  app.footer(footer());
   app.require_subcommand(0, 1);
   app.fallthrough();
   app.get_formatter()->column_width(25);
@@ -114,9 +129,11 @@ int refuse_command(const CLI::App& app, const std::string& typed) {
   return refuse(fmt::format("unknown command '{}'; {}", typed, advice(typed, command_names(app))));
 }
 
+std::string help_of(const CLI::App& app) { return with_installed_paths(as_typed(app.help())); }
+
 int explain(const CLI::App& app, const CLI::ParseError& error) {
   if (dynamic_cast<const CLI::CallForHelp*>(&error) != nullptr) {
-    fmt::print("{}", as_typed(app.help()));
+    fmt::print("{}", help_of(app));
     return exit_good;
   }
   if (error.get_exit_code() == 0) return app.exit(error);  // --version
@@ -130,6 +147,8 @@ int explain(const CLI::App& app, const CLI::ParseError& error) {
 }
 
 int run_program(int argc, char** argv) {
+  const std::vector<std::string> arguments(argv + std::min(argc, 1), argv + argc);
+  if (is_tutor_command(arguments)) return run_tutor(arguments);
   CLI::App app(about, "raft");
   std::string colour = "auto";
   Chosen chosen;
@@ -141,7 +160,7 @@ int run_program(int argc, char** argv) {
     return explain(app, error);
   }
   if (!chosen) {
-    fmt::print(stderr, "{}", as_typed(app.help()));
+    fmt::print(stderr, "{}", help_of(app));
     return exit_bad_input;
   }
   return chosen(standard_output(colour_choice(colour)));

@@ -28,7 +28,8 @@ file(GLOB_RECURSE MODULE_SOURCES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/code/*.
 function(wasm_module directory publish) # makes DIRECTORY/raft.wasm
   add_custom_command(
     OUTPUT ${directory}/raft.wasm
-    COMMAND ${CMAKE_COMMAND} -G Ninja -S ${CMAKE_CURRENT_SOURCE_DIR}/module -B ${directory}
+    COMMAND ${CMAKE_COMMAND} -G ${CMAKE_GENERATOR} -S ${CMAKE_CURRENT_SOURCE_DIR}/module
+      -B ${directory}
       -DCMAKE_TOOLCHAIN_FILE=${CMAKE_CURRENT_SOURCE_DIR}/module/wasi.cmake -DCMAKE_BUILD_TYPE=
       -DRAFT_PUBLISH=${publish}
     COMMAND ${CMAKE_COMMAND} --build ${directory} --parallel ${PROCESSORS}

@@ -53,6 +53,7 @@ ORDER = [
     "figure",       # JavaScript: a figure of the book, which plays in its page
     "service",      # the process: the one room with sockets
     "cli",          # the program: on top of all
+    "packaging",    # CMake and Python: installed data, manual pages, Debian packages
 ]
 
 # The same rule holds for the subfolders of code/service/.

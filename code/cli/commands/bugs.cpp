@@ -9,6 +9,7 @@
 
 #include "cli/commands/command.h"
 #include "cli/console/as_typed.h"
+#include "cli/files/installation.h"
 #include "text/counted.h"
 
 namespace raft {
@@ -66,7 +67,8 @@ void print_card(const Bug& bug, const Screen& screen) {
   fmt::print("\n");
   print_block(screen, "replaces", indent, fmt::format("{}", fmt::join(bug.replaces, ", ")));
   print_block(screen, "with", indent,
-              fmt::format("{} in code/bugs/{}.h", fmt::join(bug.parts, " and "), bug.group));
+              with_installed_paths(
+                  fmt::format("{} in code/bugs/{}.h", fmt::join(bug.parts, " and "), bug.group)));
   print_block(screen, "breaks", indent, fmt::format("{}", fmt::join(bug.breaks, ", ")));
   print_block(screen, "from", indent, bug.origin);
   print_block(screen, "found", indent, who_finds(bug));

@@ -20,6 +20,7 @@
 #include "cli/console/interrupt.h"
 #include "cli/console/node_choice.h"
 #include "cli/console/shell_word.h"
+#include "cli/files/installation.h"
 #include "cli/files/whole_file.h"
 #include "invariants/report.h"
 #include "text/counted.h"
@@ -169,8 +170,8 @@ int campaign_command(const CampaignOptions& options) {
       write_file(file, comment_of(plan, run, shortened) + text_of(shortened.lines));
   if (!written) return refuse(written.error());
   fmt::print("\n{}\n\nThe scenario is saved in {}. To draw it:\n  {}{} --quiet --trace {}\n",
-             report_of(plan, run, shortened, file), file, as_typed("raft run " + shell_word(file)),
-             options_of(*plan.node),
+             with_installed_paths(report_of(plan, run, shortened, file)), file,
+             as_typed("raft run " + shell_word(file)), options_of(*plan.node),
              shell_word(std::filesystem::path(file).replace_extension(".svg").string()));
   return end_with(options, plan, result, &shortened, file);
 }

@@ -1,11 +1,13 @@
 // `raft exercise`: judges what a reader has written. It is not for people, and no help names it:
-// `./learn exercise` and the book call it.
+// `./learn exercise` and the book call it. In an installed program, the help lists the command,
+// because other arguments start the tutor (cli/processes/tutor_process.h).
 
 #include <fmt/format.h>
 
 #include <string>
 
 #include "cli/commands/command.h"
+#include "cli/files/installation.h"
 #include "cli/files/whole_file.h"
 #include "tutor/judge.h"
 
@@ -31,7 +33,11 @@ void add_exercise(CLI::App& app, Chosen& chosen) {
   const auto options = std::make_shared<ExerciseOptions>();
   CLI::App& command =
       *app.add_subcommand("exercise", "Grade an exercise and print the result as JSON");
-  command.group("");
+  if (data_directory()) {
+    command.description("Work through the book's exercises");
+  } else {
+    command.group("");
+  }
   command.add_option("FILE", options->file, "Submission to grade, as the tutor writes it")
       ->required();
   command.add_flag("--questions", options->questions,

@@ -13,6 +13,7 @@
 #include "cli/console/interrupt.h"
 #include "cli/console/node_choice.h"
 #include "cli/console/shell_word.h"
+#include "cli/files/installation.h"
 #include "cli/files/scenario_files.h"
 #include "cli/files/trace_file.h"
 #include "cli/files/whole_file.h"
@@ -66,7 +67,7 @@ std::string bounds_text(const Bounds& bounds) {
 std::expected<Scenario, std::string> opening_of(const ExploreOptions& options) {
   Scenario opening;
   if (!options.from.empty()) {
-    auto read = read_scenario(options.from);
+    auto read = read_scenario(locate(options.from));
     if (!read) return std::unexpected(read.error());
     opening = *std::move(read);
   } else {
@@ -162,7 +163,7 @@ int tell_violation(const ExploreOptions& options, const Session& found, const Se
     context.replay = as_typed("raft run " + shell_word(options.output));
     if (!node.bug.empty()) context.replay += node_as_options(node);
   }
-  fmt::print("{}\n", violation_report(*violation, context));
+  fmt::print("{}\n", with_installed_paths(violation_report(*violation, context)));
   const std::string verdict = fmt::format("Violated after {}. No counterexample is shorter.",
                                           counted(result.way.size(), "move", "moves"));
   fmt::print("{}\n", red(options.screen, verdict));

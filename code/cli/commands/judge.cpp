@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "cli/commands/command.h"
+#include "cli/files/installation.h"
 #include "cli/files/trace_file.h"
 #include "invariants/report.h"
 #include "text/counted.h"
@@ -45,14 +46,23 @@ invariants after every event, and reports the first violation. Record the
 members from their first start, so that the traces cover their whole logs.
 
 Examples:
-  ./learn serve --trace
-      Start three members and record their traces.
-  raft judge build/cluster/trace/*
+  {0}
+      {1}
+  raft judge {2}/*
       Check the traces.
-  raft trace build/cluster/trace/* --merge --to html -o run.html
+  raft trace {2}/* --merge --to html -o run.html
       Replay them in a browser.
 
 Exit codes: 0 all invariants hold; 1 an invariant is violated; 2 bad input.)";
+
+std::string judge_footer() {
+  if (data_directory()) {
+    return fmt::format(judge_examples, "raftd --trace trace",
+                       "Start a member and record its trace.", "trace");
+  }
+  return fmt::format(judge_examples, "./learn serve --trace",
+                     "Start three members and record their traces.", "build/cluster/trace");
+}
 
 }  // namespace
 
@@ -60,7 +70,7 @@ void add_judge(CLI::App& app, Chosen& chosen) {
   const auto options = std::make_shared<JudgeOptions>();
   CLI::App& command =
       *app.add_subcommand("judge", "Check the invariants in a real cluster's traces");
-  command.footer(judge_examples);
+  command.footer(judge_footer());
   command.add_option("FILE", options->files, "Traces written by raftd --trace")->required();
   choose(command, chosen, options, judge_command);
 }

@@ -16,6 +16,7 @@
 #include "cli/commands/command.h"
 #include "cli/console/as_typed.h"
 #include "cli/console/shell_word.h"
+#include "cli/files/installation.h"
 #include "cli/files/scenario_files.h"
 #include "invariants/invariant.h"
 #include "scenario/scenario_run.h"
@@ -252,8 +253,11 @@ bool print_verdict(const std::vector<Column>& columns, const Screen& screen) {
 
 int matrix_command(const MatrixOptions& options) {
   const bool chosen = !options.scenarios.empty();
-  const auto files =
-      find_scenarios(chosen ? options.scenarios : std::vector<std::string>{"diagrams"});
+  auto files = find_scenarios(chosen ? options.scenarios : std::vector<std::string>{"diagrams"});
+  // The current directory may have an unrelated diagrams/.
+  if (!files && !chosen && data_directory()) {
+    files = find_scenarios({(*data_directory() / "diagrams").string()});
+  }
   if (!files) {
     return refuse(files.error() + (chosen ? "" : "; name a directory: raft matrix DIRECTORY"));
   }

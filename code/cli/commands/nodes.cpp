@@ -10,6 +10,7 @@
 
 #include "cli/commands/command.h"
 #include "cli/console/as_typed.h"
+#include "cli/files/installation.h"
 #include "simulation/catalogue.h"
 
 namespace raft {
@@ -24,7 +25,7 @@ void print_list(const Screen& screen, std::string_view title,
 void print_node(const Screen& screen, const std::string& name) {
   fmt::print("\n{}\n", bold(screen, name));
   if (const std::string source = plain_source(name); !source.empty()) {
-    print_list(screen, "source", {source});
+    print_list(screen, "source", {with_installed_paths(source)});
   } else {
     print_list(screen, "parts", (*find_node_type(name))->parts);
   }

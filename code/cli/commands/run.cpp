@@ -14,6 +14,7 @@
 #include "cli/console/run_table.h"
 #include "cli/console/seed_runs.h"
 #include "cli/console/shell_word.h"
+#include "cli/files/installation.h"
 #include "cli/files/scenario_files.h"
 #include "cli/files/trace_file.h"
 #include "rendering/transcript.h"
@@ -131,7 +132,9 @@ std::string replay_command(const ScenarioRun& run, const Asked& asked) {
 void tell_what_was_wrong(const ScenarioRun& run, const Asked& asked) {
   const ReportContext context{
       .run = asked.file, .replay = replay_command(run, asked), .trace = asked.trace_file};
-  for (const std::string& wrong : what_was_wrong(run, context)) fmt::print("\n{}\n", wrong);
+  for (const std::string& wrong : what_was_wrong(run, context)) {
+    fmt::print("\n{}\n", with_installed_paths(wrong));
+  }
 }
 
 // One line, and under it what was wrong.

@@ -9,6 +9,7 @@
 #include "cli/commands/command.h"
 #include "cli/console/line_reader.h"
 #include "cli/files/input_limit.h"
+#include "cli/files/installation.h"
 #include "simulation/catalogue.h"
 #include "text/counted.h"
 
@@ -53,7 +54,7 @@ int shell_command(const ShellOptions& options) {
     const bool bad = reply.kind == ShellReply::Kind::bad;
     understood = understood && !bad;
     if (bad) std::fflush(stdout);
-    fmt::print(bad ? stderr : stdout, "{}", reply.text);
+    fmt::print(bad ? stderr : stdout, "{}", with_installed_paths(reply.text));
   }
   if (reader.interactive()) return exit_good;
   if (reader.too_large()) {

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <system_error>
 
+#include "cli/files/installation.h"
 #include "cli/files/whole_file.h"
 
 namespace raft {
@@ -33,7 +34,8 @@ std::expected<std::vector<std::string>, std::string> find_in(const std::string& 
 std::expected<std::vector<std::string>, std::string> find_scenarios(
     const std::vector<std::string>& paths) {
   std::vector<std::string> files;
-  for (const std::string& path : paths) {
+  for (const std::string& typed : paths) {
+    const std::string path = locate(typed);
     std::error_code error;
     if (path != "-" && !fs::exists(path, error)) {
       return std::unexpected(no_such_file(path));
@@ -58,7 +60,7 @@ std::expected<Scenario, std::string> read_scenario(const std::string& path) {
   for (const Diagnostic& error : scenario.error()) {
     message += (message.empty() ? "" : "\n") + error.text();
   }
-  return std::unexpected(message);
+  return std::unexpected(with_installed_paths(message));
 }
 
 }  // namespace raft

@@ -24,6 +24,7 @@
 #include "cli/console/exit_code.h"
 #include "cli/console/program_errors.h"
 #include "cli/console/refuse.h"
+#include "cli/files/installation.h"
 #include "cli/files/player_page.h"
 #include "cli/files/whole_file.h"
 #include "member_sim/campaign.h"
@@ -87,7 +88,7 @@ CLI::Validator number_from(std::uint64_t min, std::uint64_t max) {
 
 void add_options(CLI::App& app, Options& options) {
   constexpr std::uint64_t max = std::numeric_limits<std::uint64_t>::max();
-  app.footer(details);
+  app.footer(with_installed_paths(details));
   app.get_formatter()->column_width(18);
   app.set_help_flag("-h,--help", "Show this help");
   app.add_option("--seeds", options.seeds, "Number of seeds (default: 1000, or 1 with --seed)")

@@ -13,6 +13,7 @@
 #include <system_error>
 #include <utility>
 
+#include "cli/files/installation.h"
 #include "core/ensure.h"
 
 namespace raft {
@@ -48,7 +49,7 @@ pid_t started(const std::vector<std::string>& command, const fs::path& directory
 
 std::optional<fs::path> Members::program() {
   std::error_code ignored;
-  const fs::path found = fs::read_symlink("/proc/self/exe", ignored).parent_path() / "raftd";
+  const fs::path found = program_path().parent_path() / "raftd";
   return fs::exists(found, ignored) ? std::optional(found) : std::nullopt;
 }
 

@@ -1,0 +1,43 @@
+#include "cli/processes/tutor_process.h"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+
+#include "cli/console/exit_code.h"
+#include "cli/files/installation.h"
+
+namespace raft {
+
+bool is_tutor_command(const std::vector<std::string>& arguments) {
+  if (!data_directory() || arguments.empty() || arguments[0] != "exercise") return false;
+  const bool grades =
+      arguments.size() == 2 && (arguments[1] == "-" || arguments[1].ends_with(".json"));
+  return !grades && std::ranges::count(arguments, "--questions") == 0;
+}
+
+int run_tutor(const std::vector<std::string>& arguments) {
+  // The system's Python is the one that the package depends on.
+  const char* const python =
+      ::access("/usr/bin/python3", X_OK) == 0 ? "/usr/bin/python3" : "python3";
+  const std::string script = data_directory().value() / "exercises/tutor/main.py";
+  std::vector<std::string> command{python, "-B", "-X", "utf8", script};
+  command.insert(command.end(), arguments.begin() + 1, arguments.end());
+  std::vector<char*> argv;
+  for (std::string& word : command) argv.push_back(word.data());
+  argv.push_back(nullptr);
+  // exercises/tutor/locations.py and program.py read these.
+  ::setenv("RAFT_INSTALLED", "1", 1);
+  ::setenv("RAFT_PROGRAM", program_path().c_str(), 1);
+  ::execvp(python, argv.data());
+  fmt::print(stderr, "raft: cannot run {}: {}. The exercises need Python 3.11 or newer.\n", python,
+             std::strerror(errno));
+  return exit_error;
+}
+
+}  // namespace raft
