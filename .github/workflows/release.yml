@@ -33,30 +33,6 @@ jobs:
       image: debian:${{ matrix.debian }}
       env:
         LANG: C.UTF-8
-      options: --init --shm-size=1g
-    steps:
-      - name: Install Git
-        run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - name: Trust the checkout, which belongs to the runner's user
-        run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with:
-          persist-credentials: false
-      - run: ./learn package
-      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
-        with:
-          name: release-${{ matrix.debian }}
-          path: build/packages/*.deb
-          if-no-files-found: error
-
-  books:
-    needs: version
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    container:
-      image: debian:bookworm
-      env:
-        LANG: C.UTF-8
       options: --init --shm-size=1g # for Chromium, which prints the PDF
     steps:
       - name: Install Git
@@ -66,8 +42,18 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - run: ./learn site
+      - run: ./learn package # also builds the e-books in build/site
+        env: # optional repository variables
+          DEBEMAIL: ${{ vars.DEBEMAIL }}
+          DEBFULLNAME: ${{ vars.DEBFULLNAME }}
+          RAFT_BOOK_ADDRESS: ${{ vars.RAFT_BOOK_ADDRESS }}
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: release-${{ matrix.debian }}
+          path: build/packages/*.deb
+          if-no-files-found: error
+      - if: matrix.debian == 'bookworm'
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: release-books
           path: |
@@ -76,7 +62,7 @@ jobs:
           if-no-files-found: error
 
   publish:
-    needs: [test, packages, books]
+    needs: [test, packages]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
