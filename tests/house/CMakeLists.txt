@@ -1,5 +1,5 @@
 # The house around the code: the include graph, the style, the chapters' parts, `learn`, and the
-# book's own directives. Python's standard library is all that they need.
+# book's own directives. They need only Python's standard library, and PyYAML for the workflows.
 find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
 find_program(PYTHON python3 REQUIRED)
 
@@ -16,6 +16,8 @@ house_test(named_encodings named_encodings.py ${PROJECT_SOURCE_DIR})
 house_test(chapters chapters.py ${PROJECT_SOURCE_DIR})
 house_test(checks_themselves house_test.py)
 house_test(learn learn_test.py -v)
+house_test(workflows workflows_test.py)
+house_test(container container_test.py -v)
 house_test(odd_folder odd_folder_test.py -v)
 house_test(tiers ../runner/tiers_test.py)
 house_test(test_runner ../runner/run_tests_test.py)

@@ -18,6 +18,7 @@ import unittest
 import urllib.error
 import urllib.request
 from pathlib import Path
+from unittest import mock
 
 LEARN = Path(__file__).resolve().parents[2] / "learn"
 
@@ -242,6 +243,17 @@ class SmallHouse(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
         self.assertIn("still missing: tmux\n", done.stderr)
         self.assertEqual(self.learn("setup", "nothing").returncode, 2)
+
+    def test_no_more_compilers_run_than_fit_in_memory(self):
+        self.script(self.root / "tools/nproc", "echo 8")
+        self.script(self.root / "raft-for-tests", "echo $CMAKE_BUILD_PARALLEL_LEVEL")
+        learn = self.root / "learn"
+        learn.write_text(learn.read_text(encoding="utf-8").replace("/proc/meminfo", "meminfo"),
+                         encoding="utf-8")
+        for kilobytes, compilers in ((1_000_000, 1), (8_000_000, 5), (64_000_000, 8)):
+            (self.root / "meminfo").write_text(f"MemTotal:  {kilobytes} kB\n", encoding="utf-8")
+            with mock.patch.dict(os.environ, CMAKE_BUILD_PARALLEL_LEVEL=""):
+                self.assertEqual(self.learn("run", "x").stdout, f"{compilers}\n")
 
     def test_a_demo_leaves_its_trace_in_build(self):
         self.script(self.root / "tools/esbuild", "exit 0")
