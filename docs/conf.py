@@ -65,7 +65,7 @@ html_favicon = None if bound else "_static/icon.svg"
 html_css_files = ["type.css", "book.css", "pictures.css", "print.css"]
 html_js_files = [(name, {"defer": "defer"})
                  for name in ("predictions.js", "edges.js", "listings.js", "playgrounds.js",
-                              "terms.js")]
+                              "terms.js", "present.js")]
 templates_path = ["_templates"]
 html_additional_pages = {"index": "to-the-book.html"}
 html_show_sphinx = False

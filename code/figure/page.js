@@ -24,6 +24,9 @@ function figureOf(box) {
   return made.get(box);
 }
 
+// The presentation view (docs/_static/present) plays its figures step by step.
+globalThis.raftFigureOf = figureOf;
+
 async function make(box) {
   try {
     const shared = ['figure.css', 'figure.js'].map((name) => load(folder + name));

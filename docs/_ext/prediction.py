@@ -12,6 +12,10 @@
 The right choice ends with a plus sign; there is exactly one, among two to five. Below the line is
 why. In a browser the reader chooses, and then sees which choice was right and why; without scripts
 the answer is folded.
+
+A slide of the presentation view shows only the prediction. If the question needs some of the blocks
+above it, list them in the option :context:, counting upward: `:context: 1 2` adds the two nearest.
+They can be paragraphs, tables, short code blocks or pictures.
 """
 
 from docutils import nodes
@@ -46,17 +50,26 @@ def parts(lines):
     return marked, middle + 1
 
 
+def distances(argument):
+    words = (argument or "").split()
+    if not words or not all(word.isdecimal() and int(word) > 0 for word in words):
+        raise ValueError("expected positive numbers, such as '1 2' for the two blocks above")
+    return [int(word) for word in words]
+
+
 class Prediction(SphinxDirective):
     required_arguments = 1
     final_argument_whitespace = True
     has_content = True
+    option_spec = {"context": distances}
 
     def run(self):
         try:
             choices, below = parts(self.content)
         except BadPrediction as problem:
             raise self.error(f"prediction: {problem}")
-        box = nodes.container(classes=["prediction"])
+        context = [f"context-{distance}" for distance in self.options.get("context", [])]
+        box = nodes.container(classes=["prediction", *context])
         question = nodes.paragraph(classes=["prediction-question"])
         question += self.inline(self.arguments[0])
         box += question

@@ -1,0 +1,269 @@
+// The slides: one for each figure and prediction of a chapter, in the chapter's order. They are
+// built from copies, so that nothing done on a slide changes the chapter. Runs in the frame.
+
+{
+  // Font sizes of a prediction, in pixels before the slide is enlarged.
+  const [largestText, smallestText] = [28, 14];
+
+  /**
+   * @param {string} tag
+   * @param {string} className
+   * @param {...(Node | string)} children
+   * @returns {HTMLElement}
+   */
+  const element = (tag, className, ...children) => {
+    const made = Object.assign(document.createElement(tag), { className });
+    made.append(...children);
+    return made;
+  };
+
+  /**
+   * A copy of a part of the chapter. Its links are disabled, since they would replace the slides.
+   * @param {Element} original
+   * @returns {HTMLElement}
+   */
+  const copyOf = (original) => {
+    const copy = /** @type {HTMLElement} */ (document.importNode(original, true));
+    const unwanted = '.headerlink, .copybtn, .prediction-verdict, .scenario, .picture';
+    for (const part of copy.querySelectorAll(unwanted)) part.remove();
+    for (const part of [copy, ...copy.querySelectorAll('*')]) {
+      for (const name of ['href', 'tabindex', 'aria-current']) part.removeAttribute(name);
+      part.classList.remove('term-link', 'more-left', 'more-right');
+    }
+    return copy;
+  };
+
+  /** A slide without steps. */
+  class Slide {
+    /**
+     * @param {HTMLElement} source the figure or prediction in the chapter
+     * @param {string} kind
+     */
+    constructor(source, kind) {
+      this.source = source;
+      this.root = element('section', `slide slide-${kind}`);
+      Object.assign(this.root, { hidden: true, tabIndex: -1 });
+      /** @type {string[]} The headings above the source, from the chapter's title down. */
+      this.headings = [];
+      for (let at = source.closest('section'); at; at = at.parentElement.closest('section'))
+        this.headings.unshift(copyOf(at.querySelector('h1, h2, h3, h4')).textContent);
+    }
+
+    /** Loads or resets the slide when it has become visible. */
+    async enter() {}
+
+    /** Called when the slide has become visible, and when its size has changed. */
+    fit() {
+      // A picture is drawn on a canvas as wide as the text. Without the margins it can be larger.
+      for (const picture of this.root.querySelectorAll('svg.drawn')) {
+        const { x, y, width, height } = /** @type {SVGSVGElement} */ (picture).getBBox();
+        picture.setAttribute('viewBox', `${x - 2} ${y - 2} ${width + 4} ${height + 4}`);
+      }
+    }
+
+    /** @returns {boolean} false if the slide has no further step */
+    forward() {
+      return false;
+    }
+
+    /** @returns {boolean} false if the slide is at its first step */
+    back() {
+      return false;
+    }
+
+    /** @returns {boolean} false if there is nothing left to play */
+    play() {
+      return this.forward();
+    }
+  }
+
+  class PictureSlide extends Slide {
+    /** @param {HTMLElement} source */
+    constructor(source) {
+      super(source, 'picture');
+      this.root.append(element('div', 'slide-drawing', copyOf(source.querySelector('svg'))),
+        captionOf(source));
+    }
+  }
+
+  /** A recorded run or a playground. A step plays the run from one of its captions to the next. */
+  class RunSlide extends Slide {
+    /** @param {HTMLElement} source */
+    constructor(source) {
+      super(source, 'run');
+      /** @type {any} The Figure of code/figure/figure.js, once it is loaded. */
+      this.figure = null;
+      /** @type {number[]} Where the steps end, as numbers of events. The first is the start. */
+      this.stops = [];
+      /** @type {number | null} Where the step that is playing will end. */
+      this.target = null;
+
+      const scenario = element('div', 'scenario');
+      const figure = source.querySelector('.figure');
+      if (figure) {
+        this.box = /** @type {HTMLElement} */ (document.importNode(figure, false));
+        this.box.classList.remove('is-tried', 'is-asked', 'cannot-play');
+        scenario.append(this.box);
+      }
+      // The diagram is shown if the run cannot be played.
+      const diagram = copyOf(source.querySelector('.figure-still, .scenario-picture'));
+      diagram.tabIndex = 0;
+      scenario.append(diagram, captionOf(source));
+
+      const notes = figure && source.closest('.guided')?.querySelector('ol');
+      this.isGuided = Boolean(notes);
+      this.root.append(notes ? element('div', 'guided', scenario, copyOf(notes)) : scenario);
+    }
+
+    async enter() {
+      if (!this.box || this.figure) return;
+      const figure = await globalThis.raftFigureOf(this.box);
+      if (!figure.playback || this.figure) return;
+      this.figure = figure;
+      const { playback, events } = figure;
+      // The chapter shows a diagram complete. A class should see it unfold.
+      if (figure.isDiagram) figure.show(playback.opening);
+      const marks = this.isGuided ? [...playback.stops] : figure.stops.captions;
+      this.stops = [playback.n, ...marks.filter((n) => n > playback.n), events.length];
+      // A guided run already stops at each of its notes.
+      if (!this.isGuided) figure.stopAt([], (/** @type {number} */ n) => this.#drawn(n));
+    }
+
+    /** @param {number} n the number of events that the figure has just shown */
+    #drawn(n) {
+      const { target, figure } = this;
+      if (target === null || (figure.playback.playing && n < target)) return;
+      this.target = null;
+      if (figure.playback.playing) figure.show(target);
+    }
+
+    get #isRecording() {
+      return Boolean(this.figure) && !this.box.classList.contains('is-tried');
+    }
+
+    forward() {
+      if (!this.#isRecording) return false;
+      const { figure } = this;
+      const stop = this.stops.find((n) => n > figure.playback.n);
+      if (stop === undefined) return false;
+      if (figure.playback.playing) {
+        figure.show(stop);
+      } else {
+        figure.play();
+        this.target = stop;
+      }
+      return true;
+    }
+
+    back() {
+      if (!this.#isRecording) return false;
+      const stop = this.stops.findLast((n) => n < this.figure.playback.n);
+      if (stop === undefined) return false;
+      this.figure.show(stop);
+      return true;
+    }
+
+    play() {
+      if (!this.#isRecording || this.figure.playback.atEnd) return false;
+      this.figure.play();
+      return true;
+    }
+  }
+
+  /** A question. Its one step reveals the answer. */
+  class PredictionSlide extends Slide {
+    /** @param {HTMLElement} source */
+    constructor(source) {
+      super(source, 'prediction');
+      // A subsection's title often states the answer, as in "Why retries are unsafe".
+      this.headings = this.headings.slice(0, 2);
+      const copy = copyOf(source);
+      const contentOf = (/** @type {Element} */ parent) => [...parent.childNodes];
+
+      const choices = [...copy.querySelectorAll('.prediction-choices > li')];
+      const items = choices.map((choice) =>
+        element('li', '', element('span', '', ...contentOf(choice.firstElementChild))));
+      const right = choices.findIndex((choice) => choice.classList.contains('right'));
+      this.right = items[right];
+
+      this.explanation = element('div', 'slide-explanation',
+        ...copy.querySelectorAll('details > :not(summary, .prediction-right)'));
+      this.explanation.firstElementChild.prepend(
+        element('strong', '', `The answer is ${'ABCDE'[right]}.`), ' ');
+      this.button = element('button', 'slide-reveal', 'Show the answer');
+      this.button.addEventListener('click', () => this.forward());
+
+      const context = contextOf(source).map(copyOf);
+      this.root.append(element('div', 'slide-text',
+        ...(context.length > 0 ? [element('div', 'slide-context', ...context)] : []),
+        element('div', 'slide-quiz',
+          element('p', 'slide-question', ...contentOf(copy.querySelector('.prediction-question'))),
+          element('ol', 'slide-choices', ...items)),
+        Object.assign(element('div', 'slide-answer', this.explanation, this.button),
+          { ariaLive: 'polite' })));
+    }
+
+    async enter() {
+      this.#reveal(false);
+    }
+
+    // The hidden explanation takes up its space, so nothing moves when it appears.
+    fit() {
+      super.fit();
+      const { root } = this;
+      for (let size = largestText; size >= smallestText; --size) {
+        root.style.fontSize = `${size}px`;
+        if (root.scrollHeight <= root.clientHeight && root.scrollWidth <= root.clientWidth) break;
+      }
+    }
+
+    forward() {
+      return this.#reveal(true);
+    }
+
+    back() {
+      return this.#reveal(false);
+    }
+
+    /**
+     * @param {boolean} isShown
+     * @returns {boolean} whether that changed anything
+     */
+    #reveal(isShown) {
+      if (this.root.classList.contains('is-revealed') === isShown) return false;
+      if (document.activeElement === this.button) this.root.focus();
+      this.root.classList.toggle('is-revealed', isShown);
+      this.right.classList.toggle('is-right', isShown);
+      return true;
+    }
+  }
+
+  /**
+   * @param {Element} figure
+   * @returns {HTMLElement}
+   */
+  const captionOf = (figure) => element('div', 'slide-caption',
+    ...[...figure.querySelectorAll('.scenario-says > *, .picture-says > *')].map(copyOf));
+
+  /**
+   * The blocks that a prediction names with :context: (docs/_ext/prediction.py), in order.
+   * @param {Element} prediction
+   * @returns {Element[]}
+   */
+  const contextOf = (prediction) => {
+    const blocks = [];
+    let distance = 1;
+    for (let at = prediction.previousElementSibling; at; at = at.previousElementSibling) {
+      if (prediction.classList.contains(`context-${distance++}`)) blocks.unshift(at);
+    }
+    return blocks;
+  };
+
+  /** @type {(chapter: Document) => Slide[]} */
+  globalThis.raftSlides = (chapter) =>
+    [...chapter.querySelectorAll('article :is(.scenario, .picture, .prediction)')].map(
+      (/** @type {HTMLElement} */ source) => {
+        if (source.matches('.prediction')) return new PredictionSlide(source);
+        return source.matches('.picture') ? new PictureSlide(source) : new RunSlide(source);
+      });
+}
