@@ -29,7 +29,7 @@ MAX_TOOL_OUTPUT = 4 * MB  # of the compiler and the simulator
 MAX_MESSAGE_LENGTH = 4000
 COMPILER_OUT_OF_MEMORY = re.compile(
     r"^(\S+: )*(out of memory|virtual memory exhausted|memory exhausted)", re.MULTILINE)
-COMPILER_KILLED = re.compile(r"^\S+: .*error: (.+) signal terminated program", re.MULTILINE)
+COMPILER_KILLED = re.compile(r"^\S+: [\w ]*error: (.+) signal terminated program", re.MULTILINE)
 DISK_FULL = re.compile(r"^(?!my/|\s).*(No space left on device|Disk quota exceeded)", re.MULTILINE)
 
 
@@ -126,11 +126,11 @@ class Checker:
                 continue
             if full := DISK_FULL.search(output):
                 raise BuildError(f"the compiler reported: {full[1]}")
-            if limit := execution.exceeded_limit(bool(COMPILER_OUT_OF_MEMORY.search(output))):
-                if limit[0] != Status.OUTPUT_LIMIT:
-                    raise Failure(Status.COMPILE_LIMIT, f"The compiler {limit[1]}.")
-            elif killed := COMPILER_KILLED.search(output):
+            if killed := COMPILER_KILLED.search(output):
                 raise Failure(Status.COMPILE_LIMIT, f"The compiler was stopped: {killed[1]}.")
+            limit = execution.exceeded_limit(bool(COMPILER_OUT_OF_MEMORY.search(output)))
+            if limit and limit[0] != Status.OUTPUT_LIMIT:  # a flood of errors is still an error
+                raise Failure(Status.COMPILE_LIMIT, f"The compiler {limit[1]}.")
             raise Failure(Status.COMPILE_ERROR, verdict.compiler_words(output))
         return self.scratch / "program"
 
@@ -175,7 +175,7 @@ class Checker:
             return self.result(item, Status.FAILED, failures, execution)
         status, message = abnormal_end(execution)
         if test := verdict.failed_test(done.report):
-            message += f"\nTest: {test}"
+            message += f'\nThe test was "{test}".'
         return self.result(item, status, message, execution)
 
     def level(self, program: Path, level: Level) -> Result:
@@ -196,8 +196,8 @@ class Checker:
         if done.code == 2 and not last and done.printed.text.startswith("own-raft: "):
             raise CannotTell(done.printed.shown())
         status, message = abnormal_end(execution)
-        return self.result(item, status, f"{message}\nRun: {last.get('begins', 'startup')}",
-                           execution)
+        message += f"\nIt stopped during {last.get('begins', 'startup')}."
+        return self.result(item, status, message, execution)
 
 
 @contextlib.contextmanager

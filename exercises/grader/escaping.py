@@ -3,7 +3,8 @@
 import re
 
 # Control characters, line separators, bidirectional overrides, and what XML 1.0 forbids.
-UNPRINTABLE = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069\ud800-\udfff\ufffe\uffff]")
+UNPRINTABLE = re.compile(
+    r"[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069\ud800-\udfff\ufffe\uffff]")
 SURROGATE = re.compile(r"[\ud800-\udfff]")
 # The values that begin with a letter and are converted anyway: booleans, and dates such as MARCH1.
 CONVERTED = re.compile(r"""

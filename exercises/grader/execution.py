@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from heard import Heard
-from processes import die_with_parent, kill_descendants
+from processes import die_with_parent, kill_descendants, seconds_waiting_for_cpu
 from program import Done
 from results import Status
 
@@ -27,7 +27,7 @@ INHERITED = ("PATH", "LD_LIBRARY_PATH", "LIBRARY_PATH", "CPATH", "CPLUS_INCLUDE_
 @dataclass(frozen=True)
 class Limits:
     cpu_seconds: int
-    wall_seconds: int
+    wall_seconds: int  # not counting the time that the program waits for a free core
     memory: int  # bytes of address space
     output: int  # bytes
     file_size: int  # bytes
@@ -70,15 +70,15 @@ class Execution:
     def exceeded_limit(self, reported_out_of_memory: bool) -> tuple[Status, str] | None:
         """The limit that ended a failed run, and a phrase that describes it."""
         limits = self.limits
-        # A compiler driver exits normally when its child is killed, so check the time as well.
-        out_of_time = (self.done.code == -signal.SIGXCPU
-                       or self.cpu_seconds >= 0.95 * limits.cpu_seconds)
+        # A program that ignores SIGXCPU is killed a second later.
+        out_of_time = self.done.code == -signal.SIGXCPU or (
+            self.done.code == -signal.SIGKILL and self.cpu_seconds > 0.8 * limits.cpu_seconds)
         if self.stopped_by == Status.OUTPUT_LIMIT:
             return Status.OUTPUT_LIMIT, f"printed more than {limits.output // MB} MB"
         if self.stopped_by == Status.WALL_TIMEOUT:
             return Status.WALL_TIMEOUT, (
-                f"was still running after {limits.wall_seconds} s on the wall clock. It was "
-                "blocked, or the machine is overloaded")
+                f"was still running after {limits.wall_seconds} s on the wall clock. Look for a "
+                "call that blocks or sleeps")
         if out_of_time and self.output_size > MB:
             return Status.OUTPUT_LIMIT, f"kept printing for {limits.cpu_seconds} s of CPU time"
         if out_of_time:
@@ -116,7 +116,8 @@ def supervise(pid: int, pipe: int, output: Output, limits: Limits) -> Status | N
         read_available(pipe, output, POLL_SECONDS)
         if output.size > limits.output:
             return Status.OUTPUT_LIMIT
-        if time.monotonic() > deadline:
+        overtime = time.monotonic() - deadline
+        if overtime > 0 and overtime > seconds_waiting_for_cpu(pid):
             return Status.WALL_TIMEOUT
     return None
 

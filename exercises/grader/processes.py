@@ -34,6 +34,15 @@ def detach_from_terminal() -> None:
         fcntl.ioctl(terminal, termios.TIOCNOTTY)
 
 
+def seconds_waiting_for_cpu(pid: int) -> float:
+    """How long the process's most delayed thread was ready to run, but other work had the CPU."""
+    waits = [0]
+    with contextlib.suppress(OSError):  # a thread has exited, or the kernel keeps no statistics
+        for thread in Path(f"/proc/{pid}/task").iterdir():
+            waits.append(int((thread / "schedstat").read_bytes().split()[1]))
+    return max(waits) / 1e9
+
+
 def children() -> list[int]:
     found = []
     for process in Path("/proc").glob("[0-9]*"):

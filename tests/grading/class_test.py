@@ -21,9 +21,9 @@ from small_house import House  # noqa: E402
 
 CPP, SHEET, SCENARIO, HUNT, CONTEST = "1.1", "1.2", "2.3", "2.8", "6.2"
 TEXT = (SHEET, SCENARIO, HUNT, CONTEST)
-LEVELS = {1: 4, 4: 6, 15: 8, 17: 5, 21: 5}  # with their points
+LEVELS = {1: 4, 4: 6, 17: 5, 21: 5, 23: 5}  # with their points
 OPTIONS = ("--exercises", ",".join((CPP, *TEXT)), "--levels", ",".join(map(str, LEVELS)),
-           "--time-limit", "4", "--wall-time-limit", "90", "--memory-limit", "512",
+           "--time-limit", "3", "--wall-time-limit", "30", "--memory-limit", "512",
            "--output-limit", "10", "--compile-memory-limit", "1024", "--jobs", "3",
            "-o", "out.csv", "-o", "out.xml")
 ODD_NAME = os.fsdecode(b'=1+1 "\x1b[2J\n\xff')
@@ -52,15 +52,16 @@ ELECTIONS_ONLY = own_raft("election_only.h", "using OwnRaft = ElectionOnly;")
 HANGS_AND_CRASHES = own_raft("one_class.h", """
     struct OwnRaft : OneClass {
       using OneClass::OneClass;
-      Output step(const Input& input) {
-        for (volatile bool hangs = std::holds_alternative<Reconfigure>(input); hangs;) {}
-        return OneClass::step(input);
-      }
       Output snapshot_taken(const Snapshot&) { std::abort(); }
+      std::string execute(const SessionCommand&, KeyValueStore&) {
+        for (volatile bool on = true; on;) {}
+        return "";
+      }
     };""")
 FAKES_RESULTS = {OWN_RAFT: (ROOT / "exercises/own-raft/starter/own_raft.h").read_text(
     encoding="utf-8").replace("(void)saved;", r'std::puts("{\"passed\": true}"); std::exit(0);')}
-TEMPLATE_BLOWUP = """
+LARGE_TEMPLATE = "template <class... T> struct Grow : Grow<T..., T..., T..., T...> {}; Grow<int> g;"
+SLOW_TEMPLATE = """
     template <int N, class T> struct Tree : Tree<N - 1, T*>, Tree<N - 1, T[2]> { char a[N]; };
     template <class T> struct Tree<0, T> {};
     Tree<40, int> tree;"""
@@ -92,11 +93,11 @@ def fill(room):
     text_passes = exercises("passed", *TEXT)
 
     add("full marks", inside("my", solutions(CPP, *TEXT) | own_raft(
-        "book_raft.h", "using OwnRaft = LaterBookRaft;")), "passed",
+        "one_class.h", "using OwnRaft = OneClass;")), "passed",
         exercises("passed", CPP, *TEXT) | levels("passed"))
-    add("raft elections", ELECTIONS_ONLY, "partial", levels("passed", 1) | levels("failed", 4, 15))
+    add("raft elections", ELECTIONS_ONLY, "partial", levels("passed", 1) | levels("failed", 4))
     add("raft hangs.zip", HANGS_AND_CRASHES, "timeout",
-        levels("passed", 1, 4, 21) | levels("timeout", 15) | levels("crashed", 17))
+        levels("passed", 1, 4, 23) | levels("timeout", 21) | levels("crashed", 17))
     add("raft fakes results", FAKES_RESULTS, "exited-early", levels("exited-early"))
     add("raft binary", {OWN_RAFT: RAFT.read_bytes()[:4096]}, "malformed", levels("malformed"))
 
@@ -127,10 +128,10 @@ def fill(room):
             "left-processes")
     add_cpp("syntax error", majority("return n +;"), "compile-error")
     add_cpp("includes dev zero", majority("", '#include "/dev/zero"'), "compile-limit")
-    add_cpp("template blowup", majority("", TEMPLATE_BLOWUP), "compile-limit")
+    add_cpp("template blowup", majority("", LARGE_TEMPLATE), "compile-limit")
     add("endless scenario", solutions(SHEET) | {
-        path_of(HUNT): "servers 5\n" + "run 3600s\n" * 1000}, "timeout",
-        exercises("passed", SHEET) | exercises("timeout", HUNT))
+        path_of(HUNT): "servers 5\nrun until leader\n" + "run 3600s\n" * 1000}, "partial",
+        exercises("passed", SHEET) | exercises("failed", HUNT))
 
     add("empty", {}, "malformed", malformed)
     add("wrong names", {"answers.docx": "x", "Majority.h": "x"}, "malformed", malformed)
@@ -190,10 +191,10 @@ class ThirtySubmissions(unittest.TestCase):
     def test_messages_name_the_cause(self):
         for name, item, text in (("syntax error", "exercise 1.1", f"my/{path_of(CPP)}:6:"),
                                  ("includes dev zero", "exercise 1.1", "memory limit of 1024 MB"),
-                                 ("loops", "exercise 1.1", "4 s of CPU time"),
+                                 ("loops", "exercise 1.1", "3 s of CPU time"),
                                  ("crashes", "exercise 1.1", "segmentation fault"),
                                  ("claims success", "exercise 1.1", "but should be"),
-                                 ("raft hangs", "level 15", "15-membership")):
+                                 ("raft hangs", "level 21", "21-once")):
             self.assertIn(text, result_of(self.students[name], item)["message"])
         self.assertEqual(result_of(self.students["crashes"], "exercise 1.1")["output"],
                          "\\x1b[2J\ufffd")
@@ -258,11 +259,11 @@ class OtherRuns(unittest.TestCase):
                                  (name, number))
 
     def test_the_compiler_is_stopped_at_its_time_limit(self):
-        self.room.add("ada", majority("", TEMPLATE_BLOWUP))
+        self.room.add("ada", majority("", SLOW_TEMPLATE))
         self.room.grade("--exercises", CPP, "--compile-time-limit", "1")
         result = result_of(self.room.students()["ada"], "exercise 1.1")
         self.assertEqual((result["status"], result["message"]),
-                         ("compile-limit", "The compiler exceeded the limit of 1 s of CPU time."))
+                         ("compile-limit", "The compiler was stopped: CPU time limit exceeded."))
 
 
 if __name__ == "__main__":

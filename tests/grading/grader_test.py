@@ -13,6 +13,7 @@ import unittest
 import zipfile
 from dataclasses import replace
 from pathlib import PurePosixPath
+from unittest import mock
 from xml.etree import ElementTree
 
 from classroom import (EXERCISES, OWN_RAFT, ROOT, Classroom, inside, path_of, processes_in,
@@ -94,7 +95,8 @@ class Unpacking(InClassroom):
         self.assert_malformed(clone, "no exercise files")
 
     def test_a_wrong_name_is_pointed_out(self):
-        folder = self.room.add("a", solutions("2.3") | {EXERCISES["1.2"].name + "/Answers.txt": "x"})
+        misnamed = {EXERCISES["1.2"].name + "/Answers.txt": "x"}
+        folder = self.room.add("a", solutions("2.3") | misnamed)
         self.assert_malformed(folder, "has no answers.txt. It contains Answers.txt")
         self.assertIn("Answers.txt", self.unpack(folder).notes[0])
         self.assertEqual(self.unpack(folder).problem_with(PurePosixPath(OWN_RAFT))[0], "missing")
@@ -175,6 +177,10 @@ class Limiting(InClassroom):
             self.assertEqual(self.shell(script, **limits).exceeded_limit(False)[0], status)
         self.assertIsNone(self.shell("exit 3").exceeded_limit(False))
         self.assertEqual(self.shell("ulimit -v").done.printed.text, f"{256 * 1024}\n")
+
+    def test_waiting_for_a_core_does_not_count_toward_the_wall_clock_limit(self):
+        with mock.patch("execution.seconds_waiting_for_cpu", return_value=600):
+            self.assertEqual(self.shell("sleep 0.2", wall_seconds=0).done.code, 0)
 
     def test_only_the_ends_of_a_long_output_are_kept(self):
         printed = self.shell("seq 100000").done.printed
@@ -274,9 +280,15 @@ class Selecting(unittest.TestCase):
 
 
 class WholeRuns(InClassroom):
+    def fake_simulator(self, script):
+        file = self.room.top / "raft"
+        file.write_text(f"#!/bin/sh\n{script}\n", encoding="utf-8")
+        file.chmod(0o755)
+        return str(file)
+
     def test_answers_are_run_and_progress_is_ignored(self):
-        self.room.add("bob", starters("1.2") | {
-            "progress.txt": "".join(f"{one.name} solved 2026-01-01\n" for one in EXERCISES.values())})
+        claims = "".join(f"{one.name} solved 2026-01-01\n" for one in EXERCISES.values())
+        self.room.add("bob", starters("1.2") | {"progress.txt": claims})
         self.room.add("ada", solutions("1.2", "2.3"))
         before = snapshot(self.room.folder)
         done = self.room.grade("--exercises", "1.2,2.3", "-o", "out.CSV", "-o", "out.xml")
@@ -304,6 +316,13 @@ class WholeRuns(InClassroom):
         self.assertEqual(done.returncode, 4)
         ada = self.room.students()["ada"]
         self.assertEqual((ada["status"], ada["points"]), ("grader-error", None))
+
+    def test_a_scenario_that_takes_too_long_is_the_students_failure(self):
+        self.room.add("ada", solutions("2.8", "6.2"))
+        done = self.room.grade("--exercises", "2.8,6.2",
+                               RAFT_PROGRAM=self.fake_simulator("kill -XCPU $$"))
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("timeout: exercises 2.8, 6.2", done.stdout)
 
     def test_wrong_arguments_are_rejected_before_anything_runs(self):
         ada = self.room.add("ada", ANSWERS)
@@ -333,19 +352,17 @@ class WholeRuns(InClassroom):
         self.room.add("bob", {path_of("1.2"): "BLOCK"})
         started = self.room.top / "started"
         os.mkfifo(started)
-        simulator = self.room.top / "raft"
-        simulator.write_text(f"""#!/bin/sh
+        simulator = self.fake_simulator(f"""
             grep -q BLOCK "$2" || exec "{RAFT}" "$@"
             setsid sleep 600 &
             echo >"{started}"
-            exec sleep 600""", encoding="utf-8")
-        simulator.chmod(0o755)
+            exec sleep 600""")
         fifo = os.open(started, os.O_RDWR)
         self.addCleanup(os.close, fifo)
         # Background jobs inherit an ignored SIGINT, which the grader would respect.
         signal.signal(signal.SIGINT, signal.default_int_handler)
         with self.room.start(self.room.folder, "--exercises", "1.2", "-j", "1", "-o", "out.json",
-                             RAFT_PROGRAM=str(simulator)) as grader:
+                             RAFT_PROGRAM=simulator) as grader:
             self.assertTrue(select.select([fifo], [], [], 300)[0])
             grader.send_signal(signal.SIGINT)
             grader.communicate()
