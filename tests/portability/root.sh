@@ -46,10 +46,11 @@ run_in_root() {
     cp "$NODE_EXTRA_CA_CERTS" "$root/etc/extra-ca.crt"
     variables+=(NODE_EXTRA_CA_CERTS=/etc/extra-ca.crt)
   fi
-  # Chromium needs /dev/shm, and the tests of the shell need pseudo-terminals. The mounts are
-  # private to the command and disappear when it ends.
+  # Chromium needs /dev/shm, and the tests of the shell need pseudo-terminals. Tests that mount a
+  # disk need / to be a mount point. The mounts are private and disappear when the command ends.
   # shellcheck disable=SC2016
   unshare --mount --fork sh -euc '
+    mount --rbind "$0" "$0"
     mount -t proc proc "$0/proc"
     mount -t sysfs -o ro sysfs "$0/sys"
     mount -t tmpfs tmpfs "$0/dev/shm"
