@@ -60,7 +60,7 @@ foreach(bound book-epub book-single)
   endif()
 endforeach()
 add_custom_target(book-pdf
-  COMMAND /usr/bin/python3 -B docs/_publish/print_pdf.py ${BOOK}/single/docs/epub.html
+  COMMAND /usr/bin/python3 -B docs/_publish/print_pdf.py ${BOOK}/single docs/epub.html
           ${BOOK}/book.pdf
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   COMMENT "Printing the book to PDF"

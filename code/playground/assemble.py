@@ -6,6 +6,8 @@ book share when they embed it.
     embed/raft-playground.js, .css    the script and the style, for any page
     embed/raft-module.js              the module, packed as text, and what goes with it
     embed/embeds.html                 a page that embeds two
+    split/raft-module.js, raft-props.js   the module and its data separately, for the book, whose
+                                          front page and exercises need only the module
 """
 
 import argparse
@@ -162,6 +164,11 @@ def main():
     (output / "embed/raft-module.js").write_text(
         f"globalThis.raftModule={{module:\"{module}\",props:{in_script(props)}}};\n",
         encoding="utf-8")
+    (output / "split").mkdir(exist_ok=True)
+    (output / "split/raft-module.js").write_text(
+        f"globalThis.raftModule={{module:\"{module}\"}};\n", encoding="utf-8")
+    (output / "split/raft-props.js").write_text(
+        f"globalThis.raftProps={in_script(props)};\n", encoding="utf-8")
     embeds = (HERE / "embeds.html").read_text(encoding="utf-8")
     (output / "embed/embeds.html").write_text(embeds, encoding="utf-8")
 

@@ -18,6 +18,7 @@
  */
 
 import { changeLight } from '../drawing/light.js';
+import { load as loadFile } from '../drawing/load.js';
 import { openMoment } from './address.js';
 import { nodeText, withBeginning } from './beginning.js';
 import { openModule } from './module.js';
@@ -32,7 +33,7 @@ let loaded = null;
 // The module and what goes with it: inside this page, or in a file beside this script.
 function load() {
   loaded ??= (async () => {
-    const { module, props } = inside() ?? (await beside());
+    const { module, props } = inside() ?? (await beside('raft-module.js', 'raftModule'));
     return { compiled: await WebAssembly.compile(await unpacked(fromBase64(module))), props };
   })();
   return loaded;
@@ -46,15 +47,10 @@ function inside() {
     : null;
 }
 
-// A script, because a page from a file may not fetch.
-function beside() {
-  return new Promise((resolve, reject) => {
-    const script = document.createElement('script');
-    script.src = here.replace(/[^/]*$/, 'raft-module.js');
-    script.onload = () => resolve(globalThis.raftModule);
-    script.onerror = () => reject(new Error('raft-module.js is missing beside raft-playground.js'));
-    document.head.append(script);
-  });
+// A script, because a page from a file may not fetch. It defines the global `name`.
+async function beside(file, name) {
+  await loadFile(here.replace(/[^/]*$/, file));
+  return globalThis[name];
 }
 
 // A figure of the book makes its element when the reader wants it, and starts it.
@@ -70,13 +66,14 @@ globalThis.judgeExercise = async (exercise, mine) => {
 async function start(element) {
   element.dataset.state = 'loading';
   try {
-    const { compiled, props } = await load();
+    const { compiled, props: bundled } = await load();
     const stage = await openModule(compiled);
     if (element.matches('.raft-trial')) {
       element.trial = new Trial(element, { stage, yours: (mine) => handOver(element, mine) });
       element.dataset.state = 'ready';
       return;
     }
+    const props = bundled ?? (await beside('raft-props.js', 'raftProps'));
     const { layout = 'small', full } = element.dataset;
     const shared = layout === 'full' ? await scenarioOf(location.hash) : null;
     const { text, bug } = shared?.text ? shared : scenarioFor(element.dataset, props);

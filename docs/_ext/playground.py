@@ -28,7 +28,8 @@ from made_into import builder
 from recorded import Recorded, RunFailed
 from scenario import filled, html
 
-SHARED = ("raft-playground.js", "raft-playground.css", "raft-module.js")
+SHARED = ("playground.html", "embed/raft-playground.js", "embed/raft-playground.css",
+          "split/raft-module.js", "split/raft-props.js")
 WHOLE_NODE = "raft"  # what a scenario runs that names no node
 NODE = re.compile(r"^\s*node\s+(\S+)", re.MULTILINE)
 
@@ -122,7 +123,7 @@ def on_finished(app, problem):
         return
     made, out = Path(app.config.playground), Path(app.outdir) / "_static/playground"
     out.mkdir(parents=True, exist_ok=True)
-    for file in (made / "playground.html", *(made / "embed" / name for name in SHARED)):
+    for file in (made / name for name in SHARED):
         shutil.copyfile(file, out / file.name)
 
 

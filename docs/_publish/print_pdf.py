@@ -2,6 +2,7 @@
 """Prints an HTML page to a PDF file with Chromium. A failed run leaves the old file as it was."""
 
 import argparse
+import hashlib
 import os
 import re
 import subprocess
@@ -48,13 +49,30 @@ def print_pdf(page: Path, pdf: Path, is_root: bool) -> None:
     incomplete.replace(pdf)
 
 
+def digest(folder: Path) -> str:
+    """Changes when a file in `folder` or this script changes."""
+    files = sorted(path for path in folder.rglob("*") if path.is_file())
+    return hashlib.sha256(b"".join(map(Path.read_bytes, [Path(__file__), *files]))).hexdigest()
+
+
+def print_if_changed(folder: Path, page: str, pdf: Path) -> None:
+    """Printing the book takes minutes, and Sphinx rewrites the page even if nothing changed."""
+    stamp, inputs = pdf.with_suffix(".inputs"), digest(folder)
+    if pdf.exists() and stamp.exists() and stamp.read_text(encoding="utf-8") == inputs:
+        return
+    stamp.unlink(missing_ok=True)
+    print_pdf(folder / page, pdf, is_root=os.geteuid() == 0)
+    stamp.write_text(inputs, encoding="utf-8")
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("page", type=Path)
+    parser.add_argument("folder", type=Path, help="the folder with the page and its assets")
+    parser.add_argument("page", help="the page's path in that folder")
     parser.add_argument("pdf", type=Path)
     options = parser.parse_args()
     try:
-        print_pdf(options.page, options.pdf, is_root=os.geteuid() == 0)
+        print_if_changed(options.folder, options.page, options.pdf)
     except OSError as error:
         sys.exit(f"error: {error}")
 

@@ -2,10 +2,9 @@
 // from an address, and becomes a playground and a recorded run again.
 
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 
 import { book, inBook, noBook, press, settled, source, stopTime } from './pages.mjs';
 
@@ -290,17 +289,10 @@ inBook('a browser that cannot unpack a run shows the diagram', election,
     await page.locator(`${first} .figure-diagram`).waitFor();
   });
 
-// ---- how heavy and how steady a page is
+// ---- how steady a page is
 
-const most = 750_000; // bytes, without the playground's module, which has its own limit
 for (const chapter of chapters) {
-  const files = new Set();
   const before = async (page) => {
-    page.on('request', (request) => {
-      const address = request.url().split(/[?#]/)[0];
-      if (address.startsWith('file:') && !address.endsWith('/raft-module.js'))
-        files.add(fileURLToPath(address));
-    });
     await page.addInitScript(() => {
       // A page gives its letters half a second (letters.html), which a busy machine may need, too.
       const later = setTimeout;
@@ -312,9 +304,7 @@ for (const chapter of chapters) {
       }).observe({ type: 'layout-shift', buffered: true });
     });
   };
-  inBook(`${chapter} is light, and nothing in it jumps`, chapter, { before }, async (page) => {
-    const bytes = [...files].filter(existsSync).reduce((sum, file) => sum + statSync(file).size, 0);
-    assert.ok(bytes < most, `${bytes} bytes`);
+  inBook(`nothing in ${chapter} jumps`, chapter, { before }, async (page) => {
     const end = await page.evaluate(() => document.documentElement.scrollHeight);
     for (let y = 0; y < end; y += 2500) {
       await page.evaluate((top) => scrollTo({ top, behavior: 'instant' }), y);

@@ -255,6 +255,17 @@ class SmallHouse(unittest.TestCase):
             with mock.patch.dict(os.environ, CMAKE_BUILD_PARALLEL_LEVEL=""):
                 self.assertEqual(self.learn("run", "x").stdout, f"{compilers}\n")
 
+    def test_package_builds_and_packs_only_what_is_named(self):
+        self.script(self.root / "tools/cpack", f'echo "cpack $*" >>"{self.root}/calls"\n'
+                    "mkdir -p build/packages; : >build/packages/made.deb")
+        self.assertEqual(self.learn("package", "library", "manual").returncode, 2)
+        self.assertEqual(self.calls(), "")
+        done = self.learn("package", "library")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("build/packages:\n  made.deb\n", done.stdout)
+        self.assertEqual(re.findall(r"cpack .*/(.*)", self.calls()), ["library.cmake"])
+        self.assertNotRegex(self.calls(), "raftd|book")
+
     def test_a_demo_leaves_its_trace_in_build(self):
         self.script(self.root / "tools/esbuild", "exit 0")
         done = self.learn("demo", "2", "--seed", "3")

@@ -6,6 +6,6 @@ import { openModule } from '../../code/playground/module.js';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 export const build = process.env.RAFT_BUILD ?? join(root, 'build');
-const bytes = readFileSync(join(build, 'wasm/raft.wasm'));
+const bytes = readFileSync(process.env.RAFT_MODULE ?? join(build, 'wasm/raft.wasm'));
 export const compiled = new WebAssembly.Module(bytes);
 export const openStage = () => openModule(compiled);

@@ -74,7 +74,8 @@ target_link_options(raft PRIVATE -mexec-model=reactor -Wl,--strip-all -Wl,--gc-s
   -Wl,--compress-relocations -Wl,--stack-first -Wl,-z,stack-size=1048576)
 if(RAFT_PUBLISH)
   # Link-time optimization merges equal functions, and drops virtual functions that the page never
-  # calls, such as the model checker's fingerprints.
+  # calls, such as the model checker's fingerprints. With -Oz, clang then runs wasm-opt if binaryen
+  # is installed, which the site's size limit relies on.
   target_compile_options(raft PRIVATE -flto -fwhole-program-vtables -fvirtual-function-elimination)
   target_link_options(raft PRIVATE -Oz -flto -Wl,-mllvm,-enable-merge-functions)
   # Assertions store file names. Absolute ones would publish the path of the checkout.

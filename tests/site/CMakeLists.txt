@@ -1,0 +1,14 @@
+# The published site: the scripts that assemble it, and the result in a browser.
+include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
+find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
+find_program(PYTHON python3 REQUIRED)
+add_test(NAME site.scripts COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/publish_test.py)
+if(RAFT_PLAYGROUND)
+  add_node_test("" site.browser ${CMAKE_CURRENT_SOURCE_DIR}/site.test.mjs)
+  set_tests_properties(site.browser PROPERTIES
+    ENVIRONMENT "RAFT_BUILD=${CMAKE_BINARY_DIR}" TIMEOUT 3600)
+  # Link-time optimization and wasm-opt must not change a single trace.
+  add_node_test("" site.module ${PROJECT_SOURCE_DIR}/tests/playground/equality.test.mjs)
+  set_tests_properties(site.module PROPERTIES TIMEOUT 3600 ENVIRONMENT
+    "RAFT_BUILD=${CMAKE_BINARY_DIR};RAFT_MODULE=${CMAKE_BINARY_DIR}/wasm-published/raft.wasm")
+endif()
