@@ -37,3 +37,22 @@ if(TARGET raft-net)
   target_include_directories(counter PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/include)
   target_link_libraries(counter PRIVATE raft::net)
 endif()
+
+# The Debian packages, unpacked without root privileges. tests/portability/packages.sh installs them.
+find_program(DPKG_SHLIBDEPS dpkg-shlibdeps)
+set(missing "")
+if(NOT DPKG_SHLIBDEPS)
+  set(missing "dpkg-dev is not installed")
+elseif(NOT TARGET raftd OR NOT ESBUILD)
+  set(missing "raftd or the HTML player cannot be built")
+endif()
+set(UNPACKED ${CMAKE_CURRENT_BINARY_DIR}/unpacked)
+add_test_unless("${missing}" package.deb ${PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/deb_test.py -v)
+set_tests_properties(package.deb PROPERTIES FIXTURES_SETUP unpacked-packages
+  ENVIRONMENT "CPACK=${CMAKE_CPACK_COMMAND};RAFT_BUILD=${PROJECT_BINARY_DIR};RAFT_UNPACKED=${UNPACKED}")
+add_test_unless("${missing}" package.installed
+  ${PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/installed_test.py -v)
+set_tests_properties(package.installed PROPERTIES FIXTURES_REQUIRED unpacked-packages
+  ENVIRONMENT RAFT_PREFIX=${UNPACKED}/usr)
+# Both write the library's headers to the same directory in the build tree.
+set_tests_properties(package.install package.deb PROPERTIES RESOURCE_LOCK package-headers)

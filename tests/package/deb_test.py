@@ -1,0 +1,110 @@
+"""Makes the Debian packages from a finished build, and checks their metadata and files.
+
+The environment names the build tree (RAFT_BUILD) and cpack (CPACK). The packages stay unpacked in
+RAFT_UNPACKED for installed_test.py. A single page stands in for the book, which is slow to build.
+"""
+
+import gzip
+import os
+import platform
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+BUILD = Path(os.environ["RAFT_BUILD"])
+UNPACKED = Path(os.environ["RAFT_UNPACKED"])
+
+
+def output(*command, **options):
+    return subprocess.run(command, check=True, stdout=subprocess.PIPE, encoding="utf-8",
+                          **options).stdout
+
+
+def make_package(kind, folder, **variables):
+    (folder / "site").mkdir(exist_ok=True)
+    (folder / "site/index.html").write_text("the book", encoding="utf-8")
+    site = ["-D", f"CPACK_INSTALLED_DIRECTORIES={folder}/site;share/doc/raft-book/html"]
+    environment = {name: value for name, value in os.environ.items() if not name.startswith("DEB")}
+    output(os.environ["CPACK"], "--config", BUILD / f"code/packaging/{kind}.cmake",
+           "-B", folder / "staging", "-D", f"CPACK_OUTPUT_FILE_PREFIX={folder / kind}",
+           "-D", "CPACK_DEBIAN_COMPRESSION_TYPE=none", *(site if kind == "book" else []),
+           env=environment | variables, umask=0o077)
+    [package] = (folder / kind).glob("*.deb")
+    return package
+
+
+def field(package, name):
+    return output("dpkg-deb", "--field", package, name).strip()
+
+
+class Packages(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.packages = {kind: make_package(kind, cls.folder)
+                        for kind in ("programs", "library", "book")}
+        shutil.rmtree(UNPACKED, ignore_errors=True)
+        for package in cls.packages.values():
+            output("dpkg-deb", "--extract", package, UNPACKED)
+
+    def test_file_names_have_the_version_and_the_release(self):
+        version = output(BUILD / "bin/raft", "--version").split()[1]
+        system = platform.freedesktop_os_release()
+        release = system["ID"].replace("debian", "deb") + system.get("VERSION_ID", ".")
+        for kind, name in (("programs", "raft-book"), ("library", "libraft-book-dev"),
+                           ("book", "raft-book-doc")):
+            self.assertIn(f"{name}_{version}+{release}", self.packages[kind].name)
+
+    def test_the_programs_depend_on_their_shared_libraries_and_python(self):
+        for name in ("libc6 ", "libgrpc++", "libreadline", "python3 "):
+            self.assertIn(name, field(self.packages["programs"], "Depends"))
+
+    def test_the_maintainer_comes_from_the_environment(self):
+        self.assertEqual(field(self.packages["book"], "Maintainer"), "Unnamed packager")
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for variables in ({"DEBFULLNAME": "Zoë O'Test", "DEBEMAIL": "test@example.org"},
+                          {"DEBEMAIL": "Zoë O'Test <test@example.org>"}):
+            self.assertEqual(field(make_package("book", folder, **variables), "Maintainer"),
+                             "Zoë O'Test <test@example.org>")
+
+    def test_installing_runs_no_script_and_so_starts_no_service(self):
+        for kind, package in self.packages.items():
+            control = self.folder / f"control-{kind}"
+            output("dpkg-deb", "--control", package, control)
+            self.assertEqual({file.name for file in control.iterdir()}, {"control", "md5sums"})
+        unit = UNPACKED / "usr/lib/systemd/system/raftd.service"
+        self.assertIn("\nExecStart=/usr/bin/raftd ", unit.read_text(encoding="utf-8"))
+
+    def test_files_belong_to_root_and_are_readable_whatever_the_umask(self):
+        for package in self.packages.values():
+            for line in output("dpkg-deb", "--contents", package).splitlines()[1:]:
+                self.assertRegex(line, r"^(drwxr-xr-x|-rwxr-xr-x|-rw-r--r--) root/root .* \./usr/")
+
+    def test_no_file_is_in_two_packages(self):
+        files = [line.split(" ./")[1] for package in self.packages.values()
+                 for line in output("dpkg-deb", "--contents", package).splitlines()
+                 if line.startswith("-")]
+        self.assertEqual(len(files), len(set(files)))
+
+    def test_every_scenario_and_exercise_is_packaged(self):
+        for pattern in ("diagrams/**/*.raft", "tests/bugs/*.raft", "exercises/*/*/exercise.toml",
+                        "exercises/[0-9]*/**/*.raft"):
+            expected, found = ({file.relative_to(top) for file in top.glob(pattern)}
+                               for top in (ROOT, UNPACKED / "usr/share/raft-book"))
+            self.assertEqual(found, expected)
+
+    def test_no_text_file_names_the_checkout_or_the_staging_directory(self):
+        for file in UNPACKED.rglob("*"):
+            # Binaries have source paths for the message of a failed assertion, and never open them.
+            if file.is_file() and file.suffix != ".a" and file.parent.name != "bin":
+                content = file.read_bytes()
+                content = gzip.decompress(content) if file.suffix == ".gz" else content
+                for folder in (ROOT / "code", BUILD, self.folder):
+                    self.assertFalse(os.fsencode(folder) in content, f"{file} names {folder}")
+
+
+if __name__ == "__main__":
+    unittest.main()
