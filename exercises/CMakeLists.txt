@@ -154,7 +154,12 @@ is_sanitized(own-raft-sanitized)
 # Two readers, for the tests of the tutor: one who has not begun, and one who has written the book's.
 own_raft_target(own-raft-starter ${CMAKE_CURRENT_SOURCE_DIR}/own-raft/starter)
 own_raft_target(own-raft-book ${PROJECT_SOURCE_DIR}/tests/exercises/book)
-own_raft_target(own-raft-elections ${PROJECT_SOURCE_DIR}/tests/grading/elections)
+# An unfinished submission, on which tests/grading compares the tutor with the grader.
+file(CONFIGURE OUTPUT elections/own_raft.h CONTENT [[
+#include "@PROJECT_SOURCE_DIR@/tests/exercises/election_only.h"
+using OwnRaft = raft::ElectionOnly;
+]])
+own_raft_target(own-raft-elections ${CMAKE_CURRENT_BINARY_DIR}/elections)
 if(RAFT_PROVES_EXERCISES_IN_CPP)
   set_target_properties(own-raft-starter own-raft-book PROPERTIES EXCLUDE_FROM_ALL OFF)
 endif()

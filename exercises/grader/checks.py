@@ -15,7 +15,8 @@ import verdict
 from battery import Level
 from escaping import multiline
 from execution import MB, Execution, Limits, execute
-from exercise import ROOT, Exercise
+from exercise import Exercise
+from locations import ROOT
 from program import END, LIMITS, OURS, SAID_AS, CannotTell, Done, text_of
 from results import Item, Result, Status, exercise_item, level_item
 from toolchain import BuildError, Recipe

@@ -12,7 +12,8 @@ from typing import NoReturn
 from battery import Level, all_levels
 from checks import LEVEL_SECONDS, Budget
 from execution import MB
-from exercise import MY, Exercise, all_exercises
+from exercise import Exercise, all_exercises
+from locations import MY
 from program import LIMITS, OURS
 from reports import FORMATS, Report, is_report
 

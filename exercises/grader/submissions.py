@@ -8,7 +8,8 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path, PurePosixPath
 
 from execution import MB
-from exercise import ROOT, Exercise
+from exercise import Exercise
+from locations import ROOT
 from results import Status
 from sources import Entry, Malformed, file_entry, is_ignored, list_export, list_folder, list_zip
 

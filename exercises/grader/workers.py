@@ -2,7 +2,6 @@
 
 import multiprocessing
 import signal
-import traceback
 from collections import deque
 from collections.abc import Callable, Generator, Iterable, Sequence
 from dataclasses import dataclass
@@ -33,7 +32,7 @@ def work(task: Task, results: Connection) -> None:
         for result in task.check():
             results.send(result)
     except Exception as error:
-        results.send("".join(traceback.format_exception_only(error)).strip())
+        results.send(f"{type(error).__name__}: {error}")
 
 
 def fail_unfinished(task: Task, reason: str) -> None:

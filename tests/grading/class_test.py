@@ -105,8 +105,9 @@ def fill(room):
         "partial", text_passes)
     add(ODD_NAME, solutions(SHEET) | starters(SCENARIO), "partial",
         exercises("passed", SHEET) | exercises("failed", SCENARIO))
-    add("Zoë 李", {path: text.decode().replace("\n", "\r\n").encode("utf-16")
-                   for path, text in solutions(*TEXT).items()}, "partial", text_passes)
+    from_notepad = {path: text.decode().replace("\n", "\r\n").encode("utf-16")
+                    for path, text in solutions(*TEXT).items()}
+    add("Zoë 李", from_notepad, "partial", text_passes)
     add("browser", {"raft-exercises.json": json.dumps({"raft-exercises": 1, "exercises": {
         EXERCISES[HUNT].name: {"mine": solutions(HUNT)[path_of(HUNT)].decode()}}})},
         "partial", exercises("passed", HUNT))

@@ -322,7 +322,8 @@ class WholeRuns(InClassroom):
         done = self.room.grade("--exercises", "2.8,6.2",
                                RAFT_PROGRAM=self.fake_simulator("kill -XCPU $$"))
         self.assertEqual(done.returncode, 1)
-        self.assertIn("timeout: exercises 2.8, 6.2", done.stdout)
+        self.assertEqual(statuses(self.room.students()["ada"]),
+                         {"exercise 2.8": "timeout", "exercise 6.2": "timeout"})
 
     def test_wrong_arguments_are_rejected_before_anything_runs(self):
         ada = self.room.add("ada", ANSWERS)
