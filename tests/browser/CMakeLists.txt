@@ -13,3 +13,4 @@ foreach(file ${BROWSER_TESTS})
     ENVIRONMENT "RAFT=$<TARGET_FILE:raft-program>;RAFTD=$<$<TARGET_EXISTS:raftd>:$<TARGET_FILE:raftd>>"
     TIMEOUT 600)
 endforeach()
+set_tests_properties(browser.slides PROPERTIES TIMEOUT 1800) # visits every slide twice

@@ -391,6 +391,12 @@ class Predictions(unittest.TestCase):
         with self.assertRaisesRegex(prediction.BadPrediction, "exactly one"):
             prediction.parts(["- Yes. +", "- No. +", "---", "Why."])
 
+    def test_the_context_is_a_list_of_positive_numbers(self):
+        self.assertEqual(prediction.distances("1 3"), [1, 3])
+        for text in (None, "", "0", "-1", "1,2", "above"):
+            with self.assertRaisesRegex(ValueError, "positive numbers"):
+                prediction.distances(text)
+
     def test_an_explanation_is_needed(self):
         for text in (["- Yes. +", "- No."], ["- Yes. +", "- No.", "---", ""]):
             with self.assertRaises(prediction.BadPrediction):

@@ -23,7 +23,7 @@
     <dialog class="deck-keys" aria-label="Keys">
       <dl>
         <dt><kbd>→</kbd> <kbd>Page Down</kbd></dt>
-        <dd>Play to the next caption, show the answer, or go to the next slide</dd>
+        <dd>Play the next part of a run, show the answer, or go to the next slide</dd>
         <dt><kbd>←</kbd> <kbd>Page Up</kbd></dt><dd>Go back in the same way</dd>
         <dt><kbd>↓</kbd> <kbd>↑</kbd></dt><dd>Go directly to the next or previous slide</dd>
         <dt><kbd>Space</kbd></dt><dd>Play or pause a run; otherwise go forward</dd>

@@ -140,6 +140,8 @@
     root.lang = document.documentElement.lang;
     Object.assign(root.dataset, document.documentElement.dataset);
     Object.assign(body.dataset, document.body.dataset);
+    // A playground's link must not replace the slides.
+    head.append(Object.assign(page.createElement('base'), { target: '_blank' }));
     for (const style of document.querySelectorAll('link[rel=stylesheet], head > style'))
       head.append(style.cloneNode(true));
     head.append(Object.assign(page.createElement('link'),

@@ -86,7 +86,7 @@
     }
   }
 
-  /** A recorded run or a playground. A step plays the run from one of its captions to the next. */
+  /** A recorded run or a playground. A step shows a caption and plays the events it describes. */
   class RunSlide extends Slide {
     /** @param {HTMLElement} source */
     constructor(source) {
@@ -123,8 +123,9 @@
       const { playback, events } = figure;
       // The chapter shows a diagram complete. A class should see it unfold.
       if (figure.isDiagram) figure.show(playback.opening);
-      const marks = this.isGuided ? [...playback.stops] : figure.stops.captions;
-      this.stops = [playback.n, ...marks.filter((n) => n > playback.n), events.length];
+      const ends = this.isGuided ? [...playback.stops]
+        : [...events.keys()].filter((n) => events[n].kind === 'caption');
+      this.stops = [playback.n, ...ends.filter((n) => n > playback.n), events.length];
       // A guided run already stops at each of its notes.
       if (!this.isGuided) figure.stopAt([], (/** @type {number} */ n) => this.#drawn(n));
     }
@@ -144,11 +145,13 @@
     forward() {
       if (!this.#isRecording) return false;
       const { figure } = this;
-      const stop = this.stops.find((n) => n > figure.playback.n);
+      const { n: now, playing } = figure.playback;
+      const stop = this.stops.find((n) => n > now);
       if (stop === undefined) return false;
-      if (figure.playback.playing) {
-        figure.show(stop);
-      } else {
+      // Start after the caption, or the run would first wait for it to be read.
+      const start = figure.events[now].kind === 'caption' ? now + 1 : now;
+      figure.show(playing ? stop : start);
+      if (figure.playback.n < stop) {
         figure.play();
         this.target = stop;
       }
