@@ -570,6 +570,14 @@ class Slices(unittest.TestCase):
         self.assertNotIn('viewBox="0 0 720 34"', pieces[1])
         self.assertIn('viewBox="0 0 720 34"', pieces[2])
 
+    def test_a_piece_has_only_the_shapes_that_reach_into_it(self):
+        shapes = ('<text y="20">head</text><text y="300">early</text><line y1="40" y2="1400"/>'
+                  '<g transform="translate(5,1400)"><text y="0">late</text></g></svg>')
+        picture = self.picture(1500).replace("</svg>", shapes)
+        pieces = slices.sliced(picture).split("aria-hidden")[1:]
+        self.assertEqual([re.findall("head|early|late<|<line", piece) for piece in pieces],
+                         [["head", "early", "<line"], ["head", "<line", "<line", "late<"]])
+
 
 class FuroRepair(unittest.TestCase):
     def test_the_dark_block_is_repeated_for_the_systems_choice(self):

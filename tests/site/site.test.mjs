@@ -167,6 +167,17 @@ test('the site has the module whose size the area "published" checks', { skip },
   assert.ok(read(site, '_static/playground/raft-module.js') === published);
 });
 
+test('each cross-reference in the PDF has exactly one target', { skip }, () => {
+  const [page] = /<article.*<\/article>/s.exec(read(build, 'book/single/docs/epub.html'));
+  const counts = new Map();
+  for (const [, id] of page.matchAll(/ id="([^"]+)"/g)) counts.set(id, (counts.get(id) ?? 0) + 1);
+  const links = [...page.matchAll(/<a [^>]*href="(?!https?:)([^"]*)"/g)].map((match) => match[1]);
+  assert.ok(links.length > 100, `only ${links.length} links`);
+  assert.deepEqual(links.filter((link) => counts.get(link.slice(1)) !== 1), []);
+  const pdf = readFileSync(join(site, 'raft-book.pdf'), 'latin1');
+  assert.ok(/\/Dest \/readindex-reads\b/.test(pdf), 'the PDF has no link to that section');
+});
+
 for (const slug of readdirSync(join(source, 'chapters'))) {
   test(`${slug} with all its figures is within the size limit`, { skip }, (context) =>
     browse(site, `chapters/${slug}/chapter.html`, screens.laptop, async (page, host) => {
