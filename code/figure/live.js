@@ -67,6 +67,10 @@ export class Live {
     const stage = h('div', { class: 'raft-playground', 'data-scenario': this.text });
     stage.dataset.full = `${this.folder}/playground.html`;
     this.figure.root.prepend(stage);
+    // After a click the figure takes the focus, but the playground needs it for its own keys.
+    const refocus = () =>
+      document.activeElement === this.figure.root && stage.focus({ preventScroll: true });
+    stage.addEventListener('click', refocus, { capture: true });
     await globalThis.startPlayground(stage);
     if (stage.playground) return stage;
     stage.remove();

@@ -73,7 +73,8 @@ for (const slug of readdirSync(join(source, 'chapters'))) {
           await check();
           // Check the last step too: the answer, or the end of the run.
           if (kind === 'prediction') await page.keyboard.press('PageDown');
-          if (kind === 'run') await frame.locator(`${current} .figure`).press('End');
+          if (kind === 'run')
+            await frame.locator(`${current} :is(.figure, .raft-playground)`).last().press('End');
           await check();
           await frame.locator(current).press('ArrowDown');
         }

@@ -166,8 +166,9 @@
       const focused = /** @type {Element} */ (target);
       if (['PageDown', 'PageUp', 'Escape'].includes(key)) return true;
       if (key === ' ' && focused.closest('button')) return false;
-      if (focused.closest('.is-tried, .figure-still, .scenario-picture')) return false;
-      if (!focused.closest('.figure') || ['ArrowDown', 'ArrowUp'].includes(key)) return true;
+      if (focused.closest('.raft-playground, .figure-still, .scenario-picture')) return false;
+      if (!focused.closest('.figure:not(.is-tried)')) return true;
+      if (['ArrowDown', 'ArrowUp'].includes(key)) return true;
       // A remote that sends arrow keys must not get stuck at either end of a run.
       const playback = this.slide.figure?.playback;
       if (!playback || shiftKey) return false;
