@@ -78,12 +78,13 @@ class Simulator(Installed):
 
     def test_messages_name_the_installed_sources_and_manual(self):
         plain = "--node plain-safety --without persist-vote"
+        unsafe = "--node plain-safety --without election-restriction"
         for command, status, stdin in (
                 ("raft nodes", 0, ""),
                 (f"raft explore {plain} --crashes 1 -o found.raft", 1, ""),
-                ("raft run found.raft", 1, ""),
+                (f"raft run diagrams/04-safety/restriction-on.raft {unsafe}", 1, ""),
                 ("raft shell <found.raft", None, ""),
-                ("raft campaign --node plain-safety --without election-restriction", 1, ""),
+                (f"raft campaign {unsafe}", 1, ""),
                 ("raft run -", 2, "servers 3\nxyzzy\n")):
             with self.subTest(command):
                 self.assertRegex(self.shell(command, status, stdin), f"{DATA}/(code|docs)/")
@@ -158,12 +159,12 @@ class Cluster(Installed):
 
     def call(self, url, **request):
         """Retries until the cluster has a leader."""
-        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        urllib.request.install_opener(urllib.request.build_opener(urllib.request.ProxyHandler({})))
         body = {name: base64.b64encode(text.encode()).decode() for name, text in request.items()}
         deadline = time.monotonic() + 120
         while True:
             try:
-                with opener.open(url, json.dumps(body).encode(), timeout=30) as response:
+                with urllib.request.urlopen(url, json.dumps(body).encode(), 30) as response:
                     return json.load(response)
             except OSError:
                 if time.monotonic() > deadline:

@@ -25,8 +25,9 @@ constexpr std::size_t name_width = 29;
 // Text under a title that stands in front of its first line.
 void print_block(const Screen& screen, std::string_view title, std::size_t indent,
                  std::string_view text) {
-  fmt::print("{}", hanging(fmt::format("{:<{}}", title, indent), indent, text,
-                           std::min<std::size_t>(screen.width, 100)));
+  const std::string lines = hanging(fmt::format("{:<{}}", title, indent), indent, text,
+                                    std::min<std::size_t>(screen.width, 100));
+  fmt::print("{}", with_installed_paths(lines));  // after wrapping, which would split a long path
 }
 
 std::string heading(std::string_view group) {
@@ -67,8 +68,7 @@ void print_card(const Bug& bug, const Screen& screen) {
   fmt::print("\n");
   print_block(screen, "replaces", indent, fmt::format("{}", fmt::join(bug.replaces, ", ")));
   print_block(screen, "with", indent,
-              with_installed_paths(
-                  fmt::format("{} in code/bugs/{}.h", fmt::join(bug.parts, " and "), bug.group)));
+              fmt::format("{} in code/bugs/{}.h", fmt::join(bug.parts, " and "), bug.group));
   print_block(screen, "breaks", indent, fmt::format("{}", fmt::join(bug.breaks, ", ")));
   print_block(screen, "from", indent, bug.origin);
   print_block(screen, "found", indent, who_finds(bug));

@@ -19,13 +19,14 @@ namespace {
 void print_list(const Screen& screen, std::string_view title,
                 const std::vector<std::string>& words) {
   const std::string list = words.empty() ? "none" : fmt::format("{}", fmt::join(words, ", "));
-  fmt::print("{}", hanging(fmt::format("  {:<8}", title), 10, list, screen.width));
+  const std::string lines = hanging(fmt::format("  {:<8}", title), 10, list, screen.width);
+  fmt::print("{}", with_installed_paths(lines));  // after wrapping, which would split a long path
 }
 
 void print_node(const Screen& screen, const std::string& name) {
   fmt::print("\n{}\n", bold(screen, name));
   if (const std::string source = plain_source(name); !source.empty()) {
-    print_list(screen, "source", {with_installed_paths(source)});
+    print_list(screen, "source", {source});
   } else {
     print_list(screen, "parts", (*find_node_type(name))->parts);
   }
