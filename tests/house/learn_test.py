@@ -604,8 +604,8 @@ class SmallHouse(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
         self.assertIn("raft demo 6", done.stdout)
         self.assertIn("administrator to run this command:\n\n  apt-get install", done.stderr)
-        told = re.search(r"README.md \((.*)\)", done.stderr)[1]
-        self.assertIn(f"\n## {told}\n", LEARN.with_name("README.md").read_text(encoding="utf-8"))
+        page, section = re.search(r"(\S+\.md) \((.*)\)", done.stderr).groups()
+        self.assertIn(f"\n## {section}\n", (LEARN.parent / page).read_text(encoding="utf-8"))
         self.assertIn("The book was not built", done.stdout)
         self.assertNotIn("apt-get install -y", self.calls())
 
