@@ -8,6 +8,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import skips
+
 HERE = Path(__file__).resolve().parent
 
 
@@ -99,6 +101,14 @@ class SampleProject(unittest.TestCase):
             report = "\n".join(self.run_area(area))
             self.assertIn("No test matches 'gone.*'", report)
             self.assertIn(" 1 failed", report)
+
+
+class Output(unittest.TestCase):
+    def test_a_skip_is_found_after_megabytes_on_one_line_or_of_blank_lines(self) -> None:
+        output = "1:x=1, " * 500_000 + "\n" * 1_000_000 + "a/cases.cpp:5: Skipped\nno disk\n"
+        results = list(skips.results_of("long", skips.Outcome.PASSED, output))
+        self.assertEqual([(result.name, result.detail) for result in results],
+                         [("long (cases.cpp:5)", "no disk")])
 
 
 if __name__ == "__main__":

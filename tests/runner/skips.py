@@ -25,14 +25,14 @@ def padded(named: list[Skip], count: int, advice: str) -> list[Skip]:
 
 
 def in_unittest(output: str) -> list[Skip]:
-    named = [(last_before(r"^\s*\w+ \((?:__main__\.)?([\w.]+)\)", output, skip.start()), skip[2])
+    named = [(last_before(r"^[ \t]*\w+ \((?:__main__\.)?([\w.]+)\)", output, skip.start()), skip[2])
              for skip in re.finditer(r"(?:^| \.\.\. )skipped (['\"])(.*)\1$", output, re.MULTILINE)]
     count = total(r"^(?:OK|FAILED) \(.*\bskipped=(\d+)", output)
     return padded(named, count, "run this suite with -v to see the case and the reason")
 
 
 def in_node(output: str) -> list[Skip]:
-    directive = r"^\s*(?:not )?ok \d+ - (.*?) # (?i:skip|todo)\b *(.*)$"
+    directive = r"^[ \t]*(?:not )?ok \d+ - (.*?) # (?i:skip|todo)\b *(.*)$"
     named = [(skip[1], skip[2] or NO_REASON)
              for skip in re.finditer(directive, output, re.MULTILINE)]
     count = total(r"^[#\u2139] (?:skipped|todo) (\d+)$", output)
@@ -40,9 +40,11 @@ def in_node(output: str) -> list[Skip]:
 
 
 def in_googletest(output: str) -> list[Skip]:
+    # Without the lookbehind, the search takes quadratic time on a long line.
+    place = r"(?<![^/\n])([^/\n]+:\d+)"
     named = [(last_before(r"^\[ RUN      \] (\S+)", output, skip.start()) or skip[1],
               skip[2] or NO_REASON)
-             for skip in re.finditer(r"([^/\n]+:\d+): Skipped\n(?!\[)(.*)", output)]
+             for skip in re.finditer(place + r": Skipped\n(?!\[)(.*)", output)]
     disabled = [("", "disabled")] * total(r"YOU HAVE (\d+) DISABLED TEST", output)
     return padded(named, total(r"^\[  SKIPPED \] (\d+) test", output), NO_REASON) + disabled
 
