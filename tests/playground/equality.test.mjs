@@ -35,16 +35,27 @@ function native(scenario, node = '', rule = '', bug = '') {
   const run = spawnSync(raft, ['run', scenario, ...choice, '--transcript', '--trace', file], {
     cwd: root,
     encoding: 'utf8',
-    maxBuffer: 1 << 26,
+    maxBuffer: Infinity, // a benchmark on a node with a rule disabled can print over 100 MB
   });
-  assert.ok(run.status < 2, `raft run ${scenario} ${choice.join(' ')}: ${run.stderr}`);
+  assert.ifError(run.error);
+  assert.ok([0, 1].includes(run.status), `raft run ${scenario} ${choice.join(' ')}: ${run.stderr}`);
   return { passed: run.status === 0, told: run.stdout, trace: readFileSync(file, 'utf8') };
 }
 
+// Reports only the first difference, because assert.equal would print both texts in full.
+function assertSameText(actual, expected, what) {
+  if (actual === expected) return;
+  let at = 0;
+  while (actual[at] === expected[at]) at += 1;
+  const excerpt = (text) => text.slice(Math.max(0, at - 200), at + 200);
+  assert.equal(excerpt(actual), excerpt(expected), `${what} differs at character ${at}`);
+}
+
 function assertSame(scenario, lines, expected) {
-  assert.equal(stage.trace(), expected.trace, `${scenario}: another trace`);
+  assertSameText(stage.trace(), expected.trace, `${scenario}: the trace`);
   const transcript = stage.transcript();
-  assert.equal(expected.told.slice(0, transcript.length), transcript, `${scenario}: another story`);
+  const told = expected.told.slice(0, transcript.length);
+  assertSameText(transcript, told, `${scenario}: the transcript`);
   assert.equal(lines.failures.length === 0, expected.passed, `${scenario}: another verdict`);
 }
 
