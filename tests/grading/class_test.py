@@ -96,7 +96,7 @@ def fill(room):
         "one_class.h", "using OwnRaft = OneClass;")), "passed",
         exercises("passed", CPP, *TEXT) | levels("passed"))
     add("raft elections", ELECTIONS_ONLY, "partial", levels("passed", 1) | levels("failed", 4))
-    add("raft hangs.zip", HANGS_AND_CRASHES, "timeout",
+    add("raft hangs.zip", HANGS_AND_CRASHES, "crashed",
         levels("passed", 1, 4, 23) | levels("timeout", 21) | levels("crashed", 17))
     add("raft fakes results", FAKES_RESULTS, "exited-early", levels("exited-early"))
     add("raft binary", {OWN_RAFT: RAFT.read_bytes()[:4096]}, "malformed", levels("malformed"))
