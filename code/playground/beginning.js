@@ -13,10 +13,11 @@ export function withBeginning(text, line) {
   const first = lines.findIndex((one) => isAction(one));
   const end = first < 0 ? lines.length : first;
   const at = lines.findIndex((one, i) => i < end && verbOf(one) === verb);
-  if (at >= 0) return lines.with(at, line).join('\n');
+  const spliced = (from, to) => [...lines.slice(0, from), line, ...lines.slice(to)].join('\n');
+  if (at >= 0) return spliced(at, at + 1);
   // Behind what the beginning says already, before blank lines and comments of the first action.
   const last = lines.findLastIndex((one, i) => i < end && verbs.includes(verbOf(one)));
-  return lines.toSpliced(last + 1, 0, line).join('\n');
+  return spliced(last + 1, last + 1);
 }
 
 const verbOf = (line) => /^\s*([a-z]+)/.exec(line)?.[1] ?? '';

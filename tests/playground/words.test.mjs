@@ -10,6 +10,7 @@ import { withBeginning } from '../../code/playground/beginning.js';
 import { lineOf, moved, otherSide } from '../../code/playground/groups.js';
 import { Rehearsal } from '../../code/playground/rehearsal.js';
 import { fragmentOf, scenarioOf } from '../../code/playground/share.js';
+import './deflate_raw.mjs';
 import { build, openStage } from './stage.mjs';
 
 test('a server that is dragged away is alone, and with whom it is dropped it stays', () => {
