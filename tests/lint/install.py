@@ -59,7 +59,7 @@ def install_actionlint() -> Path:
                           "install it. Install one of them to check the workflows.")
         print(f"Installing actionlint from conda-forge in {prefix}", flush=True)
         shutil.rmtree(prefix, ignore_errors=True)
-        output(["micromamba", "create", "--quiet", "--yes", "--prefix", prefix,
+        output(["micromamba", "create", "--yes", "--prefix", prefix,
                 "--override-channels", "--channel", "conda-forge",
                 f"actionlint={ACTIONLINT_VERSION}"], HERE)
         (prefix / "complete").touch()
