@@ -39,7 +39,7 @@ class Malformed(Exception):
 class Entry:
     path: PurePosixPath
     size: int
-    open: Callable[[], IO[bytes]]
+    open_bytes: Callable[[], IO[bytes]]
     problem: str = ""  # completes a sentence about the file, such as "is a symbolic link"
 
     def read(self) -> bytes:
@@ -49,7 +49,7 @@ class Entry:
         if self.size > MAX_FILE_SIZE:
             raise Malformed(f"is larger than {MAX_FILE_SIZE // MB} MB")
         try:
-            with self.open() as stream:
+            with self.open_bytes() as stream:
                 return stream.read(MAX_FILE_SIZE)  # an archive can lie about the size
         except ZIP_ERRORS as error:
             raise Malformed(f"cannot be read ({getattr(error, 'strerror', None) or error})")
@@ -124,7 +124,7 @@ def list_zip(entry: Entry, cleanup: ExitStack) -> list[Entry]:
     if entry.size > MAX_ARCHIVE_SIZE:
         raise Malformed(f"{entry.path} is over {MAX_ARCHIVE_SIZE // MB} MB. Submit only my/.")
     try:
-        stream = cleanup.enter_context(entry.open())
+        stream = cleanup.enter_context(entry.open_bytes())
         return checked(zip_entries(cleanup.enter_context(zipfile.ZipFile(stream))))
     except ZIP_ERRORS as error:
         raise Malformed(f"{entry.path} is not a readable ZIP archive ({error}). Submit it again.")
