@@ -29,7 +29,8 @@ function filesIn(folder, prefix) {
   return readdirSync(folder).flatMap((name) => {
     const path = join(folder, name);
     if (statSync(path).isDirectory()) return filesIn(path, `${prefix}${name}/`);
-    return name === 'index.html' ? [[prefix, path], [prefix + name, path]] : [[prefix + name, path]];
+    const urls = name === 'index.html' ? [prefix, prefix + name] : [prefix + name];
+    return urls.map((url) => [url, path]);
   });
 }
 
