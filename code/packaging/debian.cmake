@@ -71,7 +71,9 @@ with Raft, and for testing it in a deterministic simulator. A CMake project
 uses them with find_package(raft).")
 else()
   set(CPACK_PACKAGE_NAME raft-book-doc)
-  set(CPACK_INSTALLED_DIRECTORIES "${build}/site;share/doc/raft-book/html")
+  # Not every version of CPack applies the prefix to a directory that it copies.
+  set(CPACK_PACKAGING_INSTALL_PREFIX /)
+  set(CPACK_INSTALLED_DIRECTORIES "${build}/site;usr/share/doc/raft-book/html")
   set(CPACK_DEBIAN_PACKAGE_ARCHITECTURE all)
   set(CPACK_DEBIAN_PACKAGE_SECTION doc)
   set(CPACK_DEBIAN_PACKAGE_SUGGESTS "raft-book, www-browser")

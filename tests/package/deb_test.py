@@ -26,11 +26,15 @@ def output(*command, **options):
 def make_package(kind, folder, **variables):
     (folder / "site").mkdir(exist_ok=True)
     (folder / "site/index.html").write_text("the book", encoding="utf-8")
-    site = ["-D", f"CPACK_INSTALLED_DIRECTORIES={folder}/site;share/doc/raft-book/html"]
+    config = folder / f"{kind}.cmake"
+    config.write_text(f"""
+        include([[{BUILD}/code/packaging/{kind}.cmake]])
+        list(TRANSFORM CPACK_INSTALLED_DIRECTORIES REPLACE .*/site [[{folder}/site]])
+    """, encoding="utf-8")
     environment = {name: value for name, value in os.environ.items() if not name.startswith("DEB")}
-    output(os.environ["CPACK"], "--config", BUILD / f"code/packaging/{kind}.cmake",
+    output(os.environ["CPACK"], "--config", config,
            "-B", folder / "staging", "-D", f"CPACK_OUTPUT_FILE_PREFIX={folder / kind}",
-           "-D", "CPACK_DEBIAN_COMPRESSION_TYPE=none", *(site if kind == "book" else []),
+           "-D", "CPACK_DEBIAN_COMPRESSION_TYPE=none",
            env=environment | variables, umask=0o077)
     [package] = (folder / kind).glob("*.deb")
     return package
@@ -82,6 +86,11 @@ class Packages(unittest.TestCase):
         for package in self.packages.values():
             for line in output("dpkg-deb", "--contents", package).splitlines()[1:]:
                 self.assertRegex(line, r"^(drwxr-xr-x|-rwxr-xr-x|-rw-r--r--) root/root .* \./usr/")
+
+    def test_the_book_is_where_its_description_says(self):
+        page = "/usr/share/doc/raft-book/html/index.html"
+        self.assertIn(page, field(self.packages["book"], "Description"))
+        self.assertEqual(Path(f"{UNPACKED}{page}").read_text(encoding="utf-8"), "the book")
 
     def test_no_file_is_in_two_packages(self):
         files = [line.split(" ./")[1] for package in self.packages.values()
