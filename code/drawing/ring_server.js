@@ -99,6 +99,8 @@ function votersOf(server, everyone) {
   }));
 }
 
+const detailCharWidth = 6; // pixels, on average
+
 // Words outside the disc, and the log in its row of the rack.
 function drawRow({ card, strip, stripGroup, row }, server, spot, scene) {
   const [role, detail] = card.children;
@@ -112,7 +114,12 @@ function drawRow({ card, strip, stripGroup, row }, server, spot, scene) {
   const up = along < -0.3 && more ? 15 : 0;
   set(role, { x: x.toFixed(1), y: (y - up).toFixed(1), style: beside });
   say(role, words);
-  set(detail, { x: x.toFixed(1), y: (y - up + 15).toFixed(1), style: beside });
+  // A detail that is too long for the space beside the disc moves inward, below the disc.
+  const room = { start: spot.width - x, end: x, middle: Infinity }[side];
+  const excess = Math.max(0, more.length * detailCharWidth - room);
+  const detailX = x - Math.sign(across) * excess;
+  const detailY = Math.max(y - up + 15, excess ? spot.y + spot.radius + 16 : -Infinity);
+  set(detail, { x: detailX.toFixed(1), y: detailY.toFixed(1), style: beside });
   say(detail, more);
   const { rack, columns } = scene;
   const top = rack?.rowOf(server.name);
