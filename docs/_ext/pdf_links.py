@@ -14,6 +14,7 @@ from sphinx import addnodes
 from sphinx.application import Sphinx
 
 CROSS_REFERENCE = re.compile(r"[^#:]*#document-([^#]+)#(.+)")
+RAW_ANCHOR = re.compile(r'<span id="([^"]+)">')
 RELATIVE_LINK = re.compile(r'(<a\b[^>]*?) href="(?![a-z]+:)([^"#]*)([^"]*)"')
 
 
@@ -37,6 +38,11 @@ def make_ids_unique(doctree: nodes.document) -> dict[tuple[str, str], str]:
             if seen[name] > 1:
                 node["ids"][position] = f"{name}--{seen[name]}"
             renamed.setdefault((document, name), node["ids"][position])
+    # Anchors in raw HTML only keep old web links working, and must not shadow a section.
+    for _, node in elements(doctree):
+        anchor = RAW_ANCHOR.fullmatch(node.astext()) if isinstance(node, nodes.raw) else None
+        if anchor and seen[anchor[1]]:
+            node[:] = [nodes.Text("<span>")]
     return renamed
 
 

@@ -79,6 +79,7 @@ const sharePlayground = (folder, address, screen) =>
     assert.equal(await page.locator('.ring .leader').count(), 1);
     await press(page, '1', 'c', 'ArrowLeft', 'ArrowLeft');
     const place = await page.textContent('.place');
+    if (screen.isMobile) await page.getByRole('tab', { name: 'Scenario' }).click();
     await reopenShared(page, page, host, address, playground);
     await playgroundReady(page);
     assert.equal(await page.inputValue('.editor textarea'), `${elected}crash S1\n`);
