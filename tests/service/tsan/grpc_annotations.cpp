@@ -4,6 +4,7 @@
 
 #include <absl/synchronization/mutex.h>
 #include <dlfcn.h>
+#include <google/protobuf/descriptor.pb.h>
 #include <grpc/grpc.h>
 #include <grpcpp/support/server_callback.h>
 
@@ -21,6 +22,13 @@ template <class Function>
   Dl_info caller;
   dladdr(__builtin_return_address(0), &caller);
   return reinterpret_cast<Function*>(dlsym(RTLD_NEXT, caller.dli_sname));
+}
+
+// protobuf keeps its descriptor pool and message registry in function-local statics, whose guards
+// are not instrumented either. Create them before there is a second thread.
+[[gnu::constructor]] void initialize_protobuf() {
+  google::protobuf::MessageFactory::generated_factory()->GetPrototype(
+      google::protobuf::FileDescriptorProto::descriptor());
 }
 
 }  // namespace
