@@ -102,6 +102,20 @@ TEST(AnHttpListener, LimitsAHeaderThatArrivesLineByLine) {
   EXPECT_THAT(client.hear("\r\n"), StartsWith("HTTP/1.1 431 "));
 }
 
+TEST(AnHttpListener, AcceptsChunksThatArriveByteByByte) {
+  const auto server = listener(echo);
+  const HttpClient client(server->port());
+  for (const std::string body : {"", "x"}) {
+    client.say("POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n");
+    for (const char byte : (body.empty() ? "" : "1\r\n" + body + "\r\n") + "0\r\n\r\n") {
+      std::this_thread::sleep_for(std::chrono::milliseconds(5));
+      client.say({&byte, 1});
+    }
+    EXPECT_THAT(client.hear("POST / " + body),
+                testing::AllOf(StartsWith("HTTP/1.1 200 "), EndsWith("POST / " + body)));
+  }
+}
+
 TEST(AnHttpListener, TellsWhoeverAnswersThatTheClientHasLeft) {
   std::promise<void> left;
   const auto heard = listener([&](const HttpRequest&, const std::shared_ptr<HttpAnswer>& answer) {

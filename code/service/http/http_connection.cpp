@@ -215,6 +215,9 @@ class HttpConnections::Connection final : public HttpAnswer,
   void parse() {
     for (error_code error; !error && !input_.empty() && !parser_->is_done();) {
       const bool in_header = !parser_->is_header_done();
+      // Beast asserts if it sees an incomplete last chunk twice. A complete one is never shorter.
+      constexpr std::string_view last_chunk = "0\r\n\r\n";
+      if (!in_header && parser_->chunked() && input_.size() < last_chunk.size()) break;
       const std::size_t used = parser_->put(asio::buffer(input_), error);
       input_.erase(0, used);
       // Beast applies its limit to each call, and so misses a header that arrives line by line.
