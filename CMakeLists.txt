@@ -31,6 +31,9 @@ if(PROJECT_IS_TOP_LEVEL)
     # g++ 12 sees overlapping copies in std::string's operator+ that are not there (GCC bug 105651).
     # With less optimisation, or with sanitizers, it takes an empty std::optional for a bug.
     add_compile_options(-Wno-restrict -Wno-maybe-uninitialized)
+    # g++ first collects its garbage at twice this size, in kB. With the default of 128 MB, it spends
+    # a tenth of its time scanning template instantiations that are still in use.
+    add_compile_options(--param=ggc-min-heapsize=500000)
   else()
     # clang 19 warns about a deprecated function inside libstdc++ 12's stable_sort and its kin.
     add_compile_options(-Wno-deprecated-declarations)
