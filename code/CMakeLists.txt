@@ -57,14 +57,15 @@ endfunction()
 file(GLOB STAGE_SOURCES invariants/*.cpp simulation/*.cpp)
 file(GLOB NODE_SOURCES simulation/chapter_nodes.cpp simulation/dynamic_*.cpp simulation/part_types.cpp)
 list(REMOVE_ITEM STAGE_SOURCES ${NODE_SOURCES})
-# The trace code that uses nlohmann-json shares one translation unit. merge.cpp has a clashing name.
-file(GLOB TEXT_SOURCES text/*.cpp trace/*.cpp rendering/*.cpp linearizability/window_svg.cpp)
-list(FILTER TEXT_SOURCES EXCLUDE REGEX "/merge[.]cpp$")
-file(GLOB CHECKER_SOURCES linearizability/*.cpp trace/merge.cpp)
-# History files, counters and transactions: `raft check` needs them, but the simulator does not.
-set(HISTORY_SOURCES ${CHECKER_SOURCES})
-list(FILTER HISTORY_SOURCES INCLUDE REGEX "/(counter_|edn|history_|jepsen_|model_|txn_)[a-z_]*[.]cpp$")
-list(REMOVE_ITEM CHECKER_SOURCES ${TEXT_SOURCES} ${HISTORY_SOURCES})
+file(GLOB TEXT_SOURCES text/*.cpp trace/*.cpp rendering/*.cpp)
+file(GLOB CHECKER_SOURCES linearizability/*.cpp)
+# The first demo does not read traces or histories, or check counters or transactions. In one piece,
+# these sources also share nlohmann-json's parser.
+set(HISTORY_SOURCES ${CHECKER_SOURCES} ${TEXT_SOURCES})
+list(FILTER HISTORY_SOURCES INCLUDE REGEX
+  "/(counter_|edn|history_|jepsen_|json_reader|merge|model_|txn_|window_svg)[a-z_]*[.]cpp$")
+list(REMOVE_ITEM CHECKER_SOURCES ${HISTORY_SOURCES})
+list(REMOVE_ITEM TEXT_SOURCES ${HISTORY_SOURCES})
 # The linker keeps the first copy of an inline function, so the faster pieces come first.
 simulation_piece(stage -O2 ${STAGE_SOURCES})
 simulation_piece(linearizability -O2 ${CHECKER_SOURCES})

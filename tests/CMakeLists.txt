@@ -51,6 +51,7 @@ add_library(simulated-members INTERFACE)
 target_link_libraries(simulated-members INTERFACE raft-member-simulation raft-member)
 raft_tests(member simulated-members)
 raft_tests(member_sim simulated-members)
+target_link_libraries(member_sim-tests PRIVATE raft-histories raft-linearizability) # reads a trace
 raft_tests(cli raft-cli)
 if(TARGET raft-net)
   find_package(OpenSSL 3 REQUIRED)

@@ -28,9 +28,8 @@ std::string run_table(const Trace& trace, const Screen& screen, Detail detail) {
 }
 
 std::string new_lines(const Trace& trace, std::size_t seen, const Screen& screen, Detail detail) {
-  Trace before{.header = trace.header};
-  before.events.assign(trace.events.begin(),
-                       trace.events.begin() + std::ptrdiff_t(std::min(seen, trace.events.size())));
+  const auto unseen = trace.events.begin() + std::ptrdiff_t(std::min(seen, trace.events.size()));
+  Trace before{.header = trace.header, .events = std::vector(trace.events.begin(), unseen)};
   // The columns are those of all servers, so the newcomers must stand in the old table, too.
   for (const ServerId newcomer : everyone_in(trace) - everyone_in(before)) {
     const VirtualTime at = before.events.empty() ? VirtualTime{0} : before.events.back().at;
