@@ -57,6 +57,11 @@ void add_lines(const Performed& performed, std::vector<std::string>& lines) {
 
 Session::Session(const StageSetup& setup)
     : setup_(setup), stage_(setup), events_at_first_(stage_.trace().events.size()) {}
+Session::Session(const Session&) = default;
+Session::Session(Session&&) noexcept = default;
+Session& Session::operator=(const Session&) = default;
+Session& Session::operator=(Session&&) noexcept = default;
+Session::~Session() = default;
 
 std::size_t Session::events_after(std::size_t statements) const {
   return statements == 0 ? events_at_first_ : performed_[statements - 1].events;

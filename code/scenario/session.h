@@ -32,6 +32,12 @@ struct Performed {
 class Session {
  public:
   explicit Session(const StageSetup& setup);
+  // Defined in session.cpp, because they take seconds to compile.
+  Session(const Session&);
+  Session(Session&&) noexcept;
+  Session& operator=(const Session&);
+  Session& operator=(Session&&) noexcept;
+  ~Session();
 
   /// Performs the statement and remembers it, also if it fails. Before anything else was performed,
   /// one that begins a stage begins it anew, with what was said of the beginning so far.
