@@ -61,13 +61,19 @@ target_link_libraries(raft-service PUBLIC raft-input raft-net
   OpenSSL::SSL ${CRYPT} ${PROMETHEUS_CORE})
 target_compile_definitions(raft-service PRIVATE RAFT_VERSION="${PROJECT_VERSION}")
 optimise(-O2 raft-service)
-compile_alone(tls/certificates.cpp)
-# A unity build compiles each folder as one file.
+# Each unit spends about ten seconds on the headers of gRPC and the member, so folders share units.
+# A single unit would need too much memory.
 set_target_properties(raft-service PROPERTIES UNITY_BUILD_MODE GROUP)
 foreach(source ${SERVICE_SOURCES})
-  cmake_path(GET source PARENT_PATH folder)
-  cmake_path(GET folder FILENAME folder)
-  set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder})
+  set(unit process)
+  if(source MATCHES "/rpc/[^/]*$")
+    set(unit rpc)
+  elseif(source MATCHES "/(http|listener|metrics|tracing)/[^/]*$")
+    set(unit http)
+  elseif(source MATCHES "/(commands/[^/]*|certificates[.]cpp)$") # the users of CLI11
+    set(unit commands)
+  endif()
+  set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${unit})
 endforeach()
 
 add_executable(raftd app/main.cpp)
