@@ -81,7 +81,8 @@ std::string encode(const Datagram& datagram) {
   out.u64(message.term.value);
   out.u64(datagram.sent_at);
   std::visit([&](const auto& body) { FieldWriter(bytes).write(body.fields()); }, message.body);
-  return bytes.replace(0, checksum_size, checksum_of(bytes));
+  bytes.replace(0, checksum_size, checksum_of(bytes));
+  return bytes;
 }
 
 std::expected<Datagram, std::string> decode(std::string_view bytes, const storage::LogOwner& me) {

@@ -68,9 +68,10 @@ class FieldWriter {
     return size;
   }
 
-  // A text that grows bit by bit would be copied again and again.
+  // A text that grows bit by bit would be copied again and again. AppendEntries has one more
+  // number after its entries.
   void make_room_for(const Entries& entries) {
-    std::size_t size = text_.size() + sizeof(std::uint32_t);
+    std::size_t size = text_.size() + sizeof(std::uint32_t) + sizeof(std::uint64_t);
     for (const Entry& entry : entries) size += smallest_entry + entry.command.bytes().size();
     text_.reserve(size);
   }
