@@ -44,6 +44,9 @@ if(kind STREQUAL "programs")
   set(CPACK_PACKAGE_NAME raft-book)
   set(CPACK_INSTALL_CMAKE_PROJECTS "${build};raft-book;program;/")
   set(CPACK_STRIP_FILES ON)
+  set(CPACK_RAFT_LINKS_READLINE ON)
+  set(CPACK_RAFT_CONTAINS_FONTS ON) # in the HTML player
+  set(CPACK_RAFT_CONTAINS_CODE_OF libcli11-dev libfmt-dev nlohmann-json3-dev)
   set(CPACK_DEBIAN_PACKAGE_SECTION education)
   set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
   set(CPACK_DEBIAN_PACKAGE_DEPENDS "python3 (>= 3.11)")
@@ -57,6 +60,7 @@ etcd's API. Its systemd unit is installed, but not enabled or started.")
 elseif(kind STREQUAL "library")
   set(CPACK_PACKAGE_NAME libraft-book-dev)
   set(CPACK_INSTALL_CMAKE_PROJECTS "${build};raft-book;library;/")
+  set(CPACK_RAFT_CONTAINS_CODE_OF libfmt-dev nlohmann-json3-dev)
   set(CPACK_DEBIAN_PACKAGE_SECTION libdevel)
   # dpkg-shlibdeps does not read static libraries.
   set(CPACK_DEBIAN_PACKAGE_DEPENDS "libfmt-dev, libssl-dev, nlohmann-json3-dev")
@@ -74,6 +78,14 @@ else()
   # Not every version of CPack applies the prefix to a directory that it copies.
   set(CPACK_PACKAGING_INSTALL_PREFIX /)
   set(CPACK_INSTALLED_DIRECTORIES "${build}/site;usr/share/doc/raft-book/html")
+  set(CPACK_RAFT_CONTAINS_FONTS ON)
+  set(CPACK_RAFT_CONTAINS_CODE_OF
+    # The theme.
+    sphinx-common furo python3-sphinx-copybutton libjs-jquery libjs-underscore node-normalize.css
+    # The WebAssembly modules.
+    wasi-libc libc++-19-dev-wasm32 libfmt-dev nlohmann-json3-dev
+    # The editor on the own-Raft page.
+    libjs-codemirror node-acorn)
   set(CPACK_DEBIAN_PACKAGE_ARCHITECTURE all)
   set(CPACK_DEBIAN_PACKAGE_SECTION doc)
   set(CPACK_DEBIAN_PACKAGE_SUGGESTS "raft-book, www-browser")

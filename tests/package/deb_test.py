@@ -74,6 +74,13 @@ class Packages(unittest.TestCase):
             self.assertEqual(field(make_package("book", folder, **variables), "Maintainer"),
                              "Zoë O'Test <test@example.org>")
 
+    def test_the_copyright_files_have_the_licenses_of_included_code_and_fonts(self):
+        for name, holders in (("raft-book", ["Cincinnati", "Lohmann", "SIL", "GPL-3"]),
+                              ("libraft-book-dev", ["Lohmann"]), ("raft-book-doc", ["SIL"])):
+            text = (UNPACKED / "usr/share/doc" / name / "copyright").read_text(encoding="utf-8")
+            self.assertTrue(text.startswith((ROOT / "LICENSE").read_text(encoding="utf-8")))
+            self.assertEqual([holder for holder in holders if holder not in text], [], name)
+
     def test_installing_runs_no_script_and_so_starts_no_service(self):
         for kind, package in self.packages.items():
             control = self.folder / f"control-{kind}"
