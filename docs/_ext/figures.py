@@ -35,10 +35,10 @@ class NoPlayer(Exception):
     """The page is not one of the player's."""
 
 
-def name_of(scenario, options=()):
+def name_of(scenario):
     """diagrams/02-election/first-leader.raft -> 02-election-first-leader"""
     stem = scenario.removeprefix("diagrams/").removesuffix(".raft")
-    return re.sub(r"[^\w-]+", "-", "-".join([stem, *options])).strip("-")
+    return re.sub(r"[^\w-]+", "-", stem).strip("-")
 
 
 def run_in(page):

@@ -159,7 +159,7 @@ def entry_of(name, path, inside, known):
     """What a name in this file means. A plain word, which any variable may be called, is looked
     for in the file's own folder only; the standalone programs use nothing of the library."""
     file = Path(path)
-    if file.stem == "one_page" or path.startswith(PLAIN_CODE):
+    if path.startswith(PLAIN_CODE):
         return None
     found = known.get(f"raft::{inside}::{name}") or known.get(name)
     is_plain = name.isalpha() and name.islower()

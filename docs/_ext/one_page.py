@@ -23,7 +23,6 @@ CODE = Path(__file__).resolve().parents[2] / "code"
 # A member, which may stand in two lines, and the word about it.
 MEMBER = re.compile(r"^  [\w:<>]+\s+(\w+)(?:\s*=\s*[^;]*)?;(?: *///< (.*))?$", re.MULTILINE)
 RESTORED = re.compile(r"node\.(\w+) = restored\.saved")
-SPEAKS = re.compile(r"using speaks = Messages<(.*?)>;", re.DOTALL)
 CALLS = ("RequestVote", "AppendEntries")
 SERVERS = {"all servers": "All servers", "both calls": "All servers", "followers": "Followers",
            "candidates": "Candidates", "leaders": "Leaders"}

@@ -13,7 +13,6 @@ What there is, each with a file in pictures/:
                      `:against:`; with terms, and if wanted `:commands:`; `:only:` some of them
     terms FILE       the run as a line of terms
     machine FILE     a client, the logs, and the state machines at a moment
-    writes FILE...   what the servers of each run have executed at its end, and what came of it
     votes PROGRAM    how the votes fell that a program of one page has counted
     ballots PROGRAM  the promises and acceptances in the Paxos run that a program prints
     curve FILE       latency against throughput, from the data of `./learn bench curve`; `:only:`
@@ -33,7 +32,7 @@ from sphinx.util.docutils import SphinxDirective
 
 from command import ROOT, printed
 from numbered import captioned
-from pictures import ballots, clocks, curve_plot, line_of_terms, logs, machine, roles, votes, writes
+from pictures import ballots, clocks, curve_plot, line_of_terms, logs, machine, roles, votes
 from recorded import RunFailed, record
 from replay import after, number_of
 
@@ -44,7 +43,7 @@ def listed(argument):
 
 class Picture(SphinxDirective):
     required_arguments = 1
-    optional_arguments = 9
+    optional_arguments = 1
     has_content = True
     option_spec = {"at": str, "beside": listed, "against": str, "commands": directives.flag,
                    "only": str, "writes": listed, "clocks": listed}
@@ -75,12 +74,6 @@ class Picture(SphinxDirective):
 
     def terms(self, file):
         return line_of_terms.drawn([json.loads(line) for line in self.trace(file).splitlines()[1:]])
-
-    def writes(self, *files):
-        def title(file):
-            return json.loads(self.trace(file).splitlines()[0])["title"]
-
-        return writes.drawn([(title(file), self.servers(file)) for file in files])
 
     def votes(self, file):
         self.env.note_dependency(file)

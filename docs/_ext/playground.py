@@ -1,7 +1,6 @@
 """The playground directive: a scenario that the reader can lead, in the middle of the text.
 
     ```{playground} /diagrams/04-safety/figure-8.raft
-    :without: CommitCurrentTermOnly
     :caption: Stop S1 before its entry reaches S3.
     ```
 
@@ -10,14 +9,12 @@ run shows, a picture and the same in words, stands in the page; where the browse
 module, the playground takes its place as soon as it comes into sight. It is the recorded run, too,
 in an e-book, and in a book that is made where the playground cannot be.
 
-:node: and :without: choose another node than the scenario's own, as the options of `raft run` do;
-then a rule may break, and what the scenario expects need not happen. :caption: stands below it.
+:caption: stands below it.
 
 The role {full-playground}`text` links to the stand-alone playground page. In a book that has no
 such page, it is plain text.
 """
 
-import re
 import shutil
 from pathlib import Path
 
@@ -30,8 +27,6 @@ from scenario import filled, html
 
 SHARED = ("playground.html", "embed/raft-playground.js", "embed/raft-playground.css",
           "split/raft-module.js", "split/raft-props.js")
-WHOLE_NODE = "raft"  # what a scenario runs that names no node
-NODE = re.compile(r"^\s*node\s+(\S+)", re.MULTILINE)
 
 
 def layout_of(argument):
@@ -40,48 +35,24 @@ def layout_of(argument):
     return argument
 
 
-def choice_of_node(scenario, node, without):
-    """How `raft run` and the playground are told of another node than the scenario's own: the
-    options of the one, the text for the other."""
-    if not node and not without:
-        return [], ""
-    named = NODE.search(scenario)
-    name = node or (named[1] if named else WHOLE_NODE)
-    options = ["--node", name] + (["--without", without] if without else [])
-    return options, f"{name} without {without}" if without else name
-
-
-def with_node(scenario, node):
-    """The text with this line in the place of its own `node`, or at the top."""
-    line = f"node {node}"
-    if NODE.search(scenario):
-        return re.sub(r"^\s*node\s.*$", lambda _: line, scenario, count=1, flags=re.MULTILINE)
-    return f"{line}\n{scenario}"
-
-
 class Playground(SphinxDirective):
     required_arguments = 1
-    option_spec = {"node": str, "without": str, "caption": str, "layout": layout_of}
+    option_spec = {"caption": str, "layout": layout_of}
 
     def run(self):
         relative, absolute = self.env.relfn2path(self.arguments[0])
         self.env.note_dependency(relative)
         self.env.note_dependency(self.config.raft_program)
         try:
-            scenario = Path(absolute).read_text(encoding="utf-8")
-            options, node = choice_of_node(scenario, self.options.get("node"),
-                                           self.options.get("without"))
-            recorded = Recorded(self.config, absolute, options)
-            text = with_node(scenario, node) if node else scenario
-            return [self.box(relative, recorded, text)]
+            return [self.box(relative, Recorded(self.config, absolute))]
         except (RunFailed, OSError) as problem:
             raise self.error(f"playground {relative}: {problem}")
 
-    def box(self, path, recorded, text):
+    def box(self, path, recorded):
         box = nodes.container(classes=["scenario", "playground"],
                               ids=[f"playground-{self.env.new_serialno('playground') + 1}"])
         box += apology(self.config)
-        return filled(box, self, path, recorded, self.caption(), {"live": "at-once"}, text)
+        return filled(box, self, path, recorded, self.caption(), {"live": "at-once"})
 
     def caption(self):
         says = nodes.container(classes=["scenario-says"])

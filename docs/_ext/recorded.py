@@ -60,13 +60,13 @@ class Recorded:
     """One run in all the forms in which the book shows it. A form is read when it is wanted, for
     Sphinx keeps this value with the page."""
 
-    def __init__(self, config, scenario, options=()):
-        self.scenario, self.options = Path(scenario), tuple(options)
+    def __init__(self, config, scenario):
+        self.scenario = Path(scenario)
         self.program, self.cache = Path(config.raft_program), Path(config.scenario_cache)
         self.form(".txt")  # a run that fails is found now
 
     def form(self, ending):
-        return record(self.program, self.scenario, ending, self.cache, self.options)
+        return record(self.program, self.scenario, ending, self.cache)
 
     picture = property(lambda self: self.form(".svg"))
     words = property(lambda self: self.form(".txt"))

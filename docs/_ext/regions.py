@@ -1,6 +1,5 @@
 """Pieces of source files, by name: a region, which stands between `// [name]` and `// [name]-end`,
-or a whole type or function that is defined in column 1, or `the-rest` of a file: all that no region
-of it shows.
+or a whole type or function that is defined in column 1.
 
 A region inside a piece is a piece of its own. In the outer piece one line stands for it, its name
 in angle quotes, so that every line of a file can be shown once and in the order of thought."""
@@ -25,18 +24,8 @@ def piece(text, name):
 
 def span(text, name):
     """The numbers of the first and the last line of the region or definition called `name`."""
-    if name == "the-rest":
-        return inside_the_namespace(text)
     found = None if name in region_names(text) else definition(text, name)
     return found or region(text, name)
-
-
-def inside_the_namespace(text):
-    """The numbers of the first and the last line between the braces of the file's namespace."""
-    lines = text.splitlines()
-    opens = next(i for i, line in enumerate(lines) if re.match(r"namespace raft\b.*\{$", line))
-    closes = max(i for i, line in enumerate(lines) if re.match(r"\}  // namespace raft", line))
-    return opens + 2, closes
 
 
 def shown(lines, first, last):
@@ -53,21 +42,6 @@ def shown(lines, first, last):
         elif inside is None and not mark:
             kept.append(line)
     return textwrap.dedent("\n".join(kept)).strip("\n")
-
-
-def shown_numbers(lines, first, last):
-    """The numbers of the lines that `shown` shows: those of regions inside are left out."""
-    numbers = []
-    inside = None
-    for number in range(first, last + 1):
-        mark = MARKER.fullmatch(lines[number - 1])
-        if mark and inside is None and not mark[2]:
-            inside = mark[1]
-        elif mark and mark[2] and mark[1] == inside:
-            inside = None
-        elif inside is None and not mark:
-            numbers.append(number)
-    return numbers
 
 
 def definition(text, name):

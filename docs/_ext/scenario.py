@@ -62,14 +62,13 @@ class Scenario(SphinxDirective):
 
 # ---- what stands in a figure's box
 
-def filled(box, directive, path, recorded, says, options, text=None):
+def filled(box, directive, path, recorded, says, options):
     """`box` with the run, what the author says of it, the same in words and the command that runs
-    it again. `options` are those of the figure; `text` is what the reader leads in the playground,
-    if it is not the scenario itself."""
+    it again. `options` are those of the figure."""
     env, playground = directive.env, directive.config.playground
     captioned(env, path.removeprefix("diagrams/").removesuffix(".raft"), box, says)
     says = [says] if says.children else []
-    command = " ".join(["./learn run", path, *recorded.options])
+    command = f"./learn run {path}"
     repeat = nodes.literal_block(command, command, language="text", classes=["scenario-command"])
     if builder().name != "html" or not figures.can_play() or not recorded.page():
         picture = own_ids(env, recorded.picture)
@@ -78,8 +77,8 @@ def filled(box, directive, path, recorded, says, options, text=None):
         box += [*says, html(f"<details><summary>The same run in words</summary>"
                             f"{told(recorded.words)}</details>"), repeat]
         return box
-    name, up = figures.name_of(path, recorded.options), "../" * env.docname.count("/")
-    box["figure"] = (name, recorded, text or recorded.scenario.read_text(encoding="utf-8"))
+    name, up = figures.name_of(path), "../" * env.docname.count("/")
+    box["figure"] = (name, recorded, recorded.scenario.read_text(encoding="utf-8"))
     box += html(figures.markup(name, recorded.picture, up, playground=playground, **options))
     box += [*says, html('<details class="figure-more"><summary>Transcript and source'
                         f"</summary>{told('')}{figures.for_readers_without_scripts(name, up)}"),

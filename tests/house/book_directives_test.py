@@ -46,8 +46,7 @@ import slices  # noqa: E402
 import terms  # noqa: E402
 import trial  # noqa: E402
 import prediction  # noqa: E402
-from regions import (NoSuchRegion, definition, enclosing_type, piece,  # noqa: E402
-                     shown_numbers, span)
+from regions import NoSuchRegion, definition, enclosing_type, piece, span  # noqa: E402
 from recorded import RunFailed, record  # noqa: E402
 
 SOURCE = """struct Election {
@@ -72,7 +71,6 @@ class Regions(unittest.TestCase):
 
     def test_a_region_inside_is_one_line_that_names_it(self):
         self.assertEqual(piece(SOURCE, "vote"), ("int vote() {\n  // \u27e8inner\u27e9\n}", 3))
-        self.assertEqual(shown_numbers(SOURCE.splitlines(), *span(SOURCE, "vote")), [3, 7])
 
     def test_a_type_with_regions_is_its_skeleton(self):
         self.assertEqual(piece(SOURCE, "Election"),
@@ -232,24 +230,6 @@ class Records(unittest.TestCase):
 
 
 class Playgrounds(unittest.TestCase):
-    SCENARIO = "title \"x\"\nservers 3\nnode safety without Durability\ntimeout S1\n"
-
-    def test_a_rule_is_left_out_of_the_node_that_the_scenario_names(self):
-        self.assertEqual(playground.choice_of_node(self.SCENARIO, None, "ElectionRestriction"),
-                         (["--node", "safety", "--without", "ElectionRestriction"],
-                          "safety without ElectionRestriction"))
-
-    def test_a_scenario_that_names_no_node_is_for_the_whole_one(self):
-        self.assertEqual(playground.choice_of_node("servers 3\n", None, "Durability")[1],
-                         "raft without Durability")
-
-    def test_nothing_chosen_leaves_the_scenario_its_node(self):
-        self.assertEqual(playground.choice_of_node(self.SCENARIO, None, None), ([], ""))
-
-    def test_the_node_is_written_into_the_text_that_an_address_opens(self):
-        self.assertEqual(playground.with_node(self.SCENARIO, "raft").splitlines()[2], "node raft")
-        self.assertEqual(playground.with_node("servers 3\n", "raft"), "node raft\nservers 3\n")
-
     def test_a_book_without_the_playground_says_how_to_get_it(self):
         with mock.patch.multiple(playground, builder=lambda: SimpleNamespace(name="html"),
                                  html=str):
@@ -287,9 +267,8 @@ class Figures(unittest.TestCase):
 
     def test_runs_of_one_name_have_files_of_their_own(self):
         self.assertEqual(figures.name_of("diagrams/02-election/x.raft"), "02-election-x")
-        names = {figures.name_of("exercises/a/run.raft"), figures.name_of("exercises/b/run.raft"),
-                 figures.name_of("exercises/b/run.raft", ("--without", "Durability"))}
-        self.assertEqual(len(names), 3)
+        names = {figures.name_of("exercises/a/run.raft"), figures.name_of("exercises/b/run.raft")}
+        self.assertEqual(len(names), 2)
 
     def test_a_page_says_how_large_the_diagram_is_and_what_it_shows(self):
         said = figures.markup("x", self.PICTURE, "../", view="diagram", at=None)
@@ -424,9 +403,9 @@ class Commands(unittest.TestCase):
                          ("raft run y", "1", "FAILED\n"))
 
     def test_a_program_of_one_page_is_compiled_and_run(self):
-        code = "g++ -std=c++23 chapters/02-election/one_page.cpp -o build/page && build/page"
+        code = "g++ -std=c++23 chapters/01-background/ask_first.cpp -o build/page && build/page"
         exit_code, lines = command.printed(code, program=None)
-        self.assertEqual((exit_code, lines[0]), (0, "One vote a term:"))
+        self.assertEqual((exit_code, lines[0]), (0, "Clients write at S1 and at S2."))
         self.assertFalse((command.ROOT / "build/page").exists())
 
     def test_other_programs_are_no_commands_of_the_book(self):

@@ -28,7 +28,7 @@ sys.modules["sphinx.util.docutils"].SphinxRole = object
 
 import one_page  # noqa: E402
 from pictures import (ballots, clocks, hand, line_of_terms, logs, machine,  # noqa: E402
-                      roles, votes, writes)
+                      roles, votes)
 from replay import Server, number_of  # noqa: E402
 
 SVG = "{http://www.w3.org/2000/svg}"
@@ -85,11 +85,6 @@ class Pictures(unittest.TestCase):
 
     def test_a_machine_shows_what_it_has_executed(self):
         self.assertIn("a: 1", words(machine.drawn([self.OTHER, self.LEADER])))
-
-    def test_copies_show_their_order(self):
-        copy = Server("S1", log=[(0, "x=1"), (0, "x=2")], table={"x": "2"})
-        self.assertEqual(words(writes.drawn([("Told", [copy])]))[2:],
-                         ["Told", "S1", "x=1", "x=2", "x=2"])
 
     def test_each_way_between_the_roles_is_a_clause(self):
         self.assertEqual(roles.drawn().count('href="#clause-'), len(roles.WAYS))
