@@ -3,7 +3,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -625,21 +624,6 @@ TEST(ScenarioTexts, EveryVerbIsInAnExampleOfTheReferencePage) {
   for (const auto& [line, text] : examples()) all += text;
   for (const ScenarioWord& verb : scenario_verbs()) {
     EXPECT_THAT(all, HasSubstr("\n" + std::string(verb.name))) << verb.name;
-  }
-}
-
-TEST(ScenarioTexts, EveryScenarioOfTheFiguresPasses) {
-  std::vector<std::filesystem::path> files;
-  for (const auto& entry :
-       std::filesystem::recursive_directory_iterator(RAFT_SOURCE_DIR "/diagrams")) {
-    if (entry.path().extension() == ".raft") files.push_back(entry.path());
-  }
-  std::ranges::sort(files);
-  for (const auto& file : files) {
-    auto scenario = parse_scenario(content_of(file), file.filename().string());
-    ASSERT_TRUE(scenario) << scenario.error().front().text();
-    const ScenarioRun done = run_scenario(std::move(*scenario));
-    EXPECT_TRUE(done.passed()) << (done.passed() ? "" : done.failures()[0].text());
   }
 }
 

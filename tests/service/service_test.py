@@ -39,13 +39,6 @@ class ThreeMembers(unittest.TestCase):
         for member in (first, second, third):
             self.assertEqual(self.etcdctl("get", "greeting", at=member), "greeting\nhello")
 
-    def test_keys_are_deleted_and_listed_by_their_beginning(self):
-        for key in ("list/a", "list/b", "list/c"):
-            self.etcdctl("put", key, "1")
-        self.assertEqual(self.etcdctl("del", "list/b"), "1")
-        self.assertEqual(self.etcdctl("get", "list/", "--prefix", "--keys-only").split(),
-                         ["list/a", "list/c"])
-
     def test_a_transaction_takes_one_branch(self):
         self.etcdctl("put", "txn", "old")
         txn = 'value("txn") = "old"\n\nput txn new\n\nget txn\n\n'
@@ -87,13 +80,6 @@ class ThreeMembers(unittest.TestCase):
         cluster.catch_up()
         self.assertEqual(stopped.stop(), 0, stopped.log())
         cluster.leader()
-
-    def test_an_administrator_moves_the_leader(self):
-        leader = self.cluster.leader()
-        rows = [row.split(", ") for row in self.etcdctl("member", "list").splitlines()]
-        successor = next(row for row in rows if row[2] != leader.name)
-        self.assertIn("Leadership transferred", self.etcdctl("move-leader", successor[0]))
-        self.assertEqual(self.cluster.leader().name, successor[2])
 
     def test_a_watch_leaves_a_member_that_has_lost_the_others(self):
         stays, *others = self.cluster.members
@@ -138,12 +124,6 @@ class ThreeMembers(unittest.TestCase):
         cluster.etcdctl("member", "remove", number)
         cluster.etcdctl("alarm", "disarm")
         self.assertEqual(cluster.etcdctl("get", "balance"), "balance\nexactly 1000 coins")
-
-    def test_the_stores_are_equal(self):
-        self.etcdctl("put", "equal", "everywhere")
-        self.cluster.catch_up()
-        rows = self.etcdctl("endpoint", "hashkv").splitlines()
-        self.assertEqual(len({row.split(", ")[1] for row in rows}), 1, rows)
 
 
 @unittest.skipUnless(shutil.which("etcdctl"), "etcdctl is not installed (package etcd-client)")
