@@ -14,10 +14,8 @@
 
 namespace raft {
 
-// [node]
 /// All of this book's Raft.
 using AvailableNode = With<ReadingNode, LeadershipTransfer, Stickiness, PreVote, ParallelWrite,
                            CheckQuorum, FlowControl, UncommittedLimit, KnownVoters>::type;
-// [node]-end
 
 }  // namespace raft

@@ -61,7 +61,6 @@ struct CheckQuorum {
   }
   // [look]-end
 
-  // [disk]
   // Only a leader that sends before it has saved can be heard while its disk stands still.
   template <class NodeType>
   static LogIndex on_disk(const NodeType& node) {
@@ -73,7 +72,6 @@ struct CheckQuorum {
   }
   // What came after the last look may have come just now.
   bool disk_answers(const auto& node) const { return on_disk(node) >= awaited; }
-  // [disk]-end
 
   auto fields() const { return std::tie(heard, unheard_for, awaited); }
   friend bool operator==(const CheckQuorum&, const CheckQuorum&) = default;

@@ -82,7 +82,6 @@ struct FlowControl {
   }
   // [window]-end
 
-  // [departing]
   void on(const Departing<AppendEntries>& departing, auto& node) {
     Progress& follower = node.followers->of(departing.to);
     AppendEntries& message = departing.message;
@@ -129,7 +128,6 @@ struct FlowControl {
     if (fit == message.entries.size()) return;
     message.entries = node.effects().entries().take(node.log, message.prev_log.index.next(), fit);
   }
-  // [departing]-end
 
   // [silence]
   void on(const HeartbeatTimeout&, auto& node) {

@@ -69,7 +69,6 @@ struct LeadershipTransfer {
   void on(const Current<AppendEntriesReply>&, auto& node) { call_if_ready(node); }
   // [hand-over]-end
 
-  // [nothing-new]
   bool allows(const Proposal& proposal, const auto&) const {
     if (handover) proposal.why = Refusal::transfer_in_progress;
     return !handover;
@@ -78,17 +77,13 @@ struct LeadershipTransfer {
     if (handover) change.why = Refusal::transfer_in_progress;
     return !handover;
   }
-  // [nothing-new]-end
 
-  // [give-up]
   // If the successor does not take the office in the time of an election, this leader goes on.
   void on(const Tick&, auto& node) {
     if (handover && ++handover->ticks >= node.election_timer.shortest()) handover.reset();
   }
   void on(const SteppedDown&, auto&) { handover.reset(); }
-  // [give-up]-end
 
-  // [no-lease]
   // Whoever is told to stand is voted for although the others hear this leader. The message may
   // arrive at any time, so a lease holds nothing any more until the next reign.
   bool allows(const AnswerRead& question, const auto& node) const {
@@ -96,7 +91,6 @@ struct LeadershipTransfer {
            question.read.number <= node.verified_read;
   }
   void on(const Elected&, auto&) { promise_released = false; }
-  // [no-lease]-end
 
   // [stand]
   void on(const Current<TimeoutNow>&, auto& node) {

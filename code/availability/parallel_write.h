@@ -29,7 +29,6 @@ struct ParallelWrite {
 
   LogIndex written;  ///< up to here this server's disk has its log
 
-  // [written]
   // While it was on its way to the disk, another entry may have taken its place.
   void on(const Written& now, auto& node) {
     if (node.log.holds(now.last)) written = std::max(written, now.last.index);
@@ -40,7 +39,6 @@ struct ParallelWrite {
   // The log is another, and what comes into it now is on no disk yet.
   void on(const SnapshotInstalled&, auto&) { written = {}; }
   void on(const Restored&, auto& node) { written = node.log.last_index(); }
-  // [written]-end
 
   // [count]
   bool allows(const Commit& commit, const auto& node) const {

@@ -29,7 +29,6 @@ struct Stickiness {
 
   std::uint32_t silence;  ///< ticks since this server has heard its leader
 
-  // [hear]
   void on(const Tick&, auto&) { ++silence; }
 
   template <class M>
@@ -44,7 +43,6 @@ struct Stickiness {
   void on(const Restored& restored, auto&) {
     if (restored.saved.term_and_vote != TermAndVote{}) silence = 0;
   }
-  // [hear]-end
 
   // [heed]
   bool has_leader(const auto& node) const {

@@ -27,7 +27,6 @@ std::vector<NaiveMessage> NaiveReplica::to_the_others(const std::optional<Comman
 }
 // [write]-end
 
-// [primary]
 ServerId NaiveReplica::follows() const {
   if (strategy_ == NaiveStrategy::tell_everyone) return me_;
   return *(servers_ - suspected_).begin();
@@ -43,6 +42,5 @@ std::vector<NaiveMessage> NaiveReplica::heartbeat() const {
   if (strategy_ == NaiveStrategy::tell_everyone || !is_primary()) return {};
   return to_the_others(std::nullopt);
 }
-// [primary]-end
 
 }  // namespace raft

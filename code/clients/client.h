@@ -97,7 +97,6 @@ class Client {
   std::map<std::string, std::string> seen_;  // the last value of each key
 };
 
-// [asking]
 inline std::chrono::microseconds Client::thinking_time() {
   return random_.between(workload_.think_min, workload_.think_max);
 }
@@ -129,7 +128,6 @@ inline std::string Client::next_command() {
   return "cas " + key_ + " " + (seen == seen_.end() ? "nothing" : seen->second) + " " + value_;
 }
 
-// [session]
 inline std::optional<std::string> Client::reads(const std::string& command) const {
   constexpr std::string_view get = "get ";
   if (!workload_.read_policy || !command.starts_with(get)) return std::nullopt;
@@ -149,7 +147,6 @@ inline bool Client::begin_session(std::uint64_t session) {
   command_ = 1;
   return true;
 }
-// [session]-end
 
 inline void Client::answered(const std::string& result) {
   if (says_session_has_ended(result)) return session_.reset();
@@ -169,6 +166,5 @@ inline ServerId Client::server(ServerSet servers) {
   }
   return asked.value_or(ServerId{});
 }
-// [asking]-end
 
 }  // namespace raft

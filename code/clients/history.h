@@ -11,11 +11,9 @@
 
 namespace raft {
 
-// [outcome]
 /// What a client came to know of its operation. After `unknown` it may have been executed, may be
 /// executed later, or never.
 enum class OperationOutcome : std::uint8_t { pending, ok, unknown };
-// [outcome]-end
 
 /// One operation of one client.
 struct Operation {
@@ -30,8 +28,6 @@ struct Operation {
   friend bool operator==(const Operation&, const Operation&) = default;
 };
 
-// [history]
 using History = std::vector<Operation>;
-// [history]-end
 
 }  // namespace raft

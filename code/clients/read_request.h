@@ -8,7 +8,6 @@
 
 namespace raft {
 
-// [read]
 /// How a read is kept from being old.
 enum class ReadPolicy : std::uint8_t {
   verified,  ///< a majority confirms that the leader still leads
@@ -21,14 +20,11 @@ struct Read {
   ReadPolicy policy = ReadPolicy::verified;
   Ticket ticket = {};
 };
-// [read]-end
 
-// [ticks-missed]
 /// The driver was stalled for this many ticks, and will not deliver them. A lease must still expire
 /// on time.
 struct TicksMissed {
   std::uint32_t count = 0;
 };
-// [ticks-missed]-end
 
 }  // namespace raft

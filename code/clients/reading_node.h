@@ -10,10 +10,8 @@
 
 namespace raft {
 
-// [node]
 /// The Raft of chapter 8, and reads.
 using ReadingNode =
     With<CompactingNode, Reads, CommitBeforeRead, VerifyBeforeRead, LeaderLease>::type;
-// [node]-end
 
 }  // namespace raft

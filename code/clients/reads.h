@@ -27,7 +27,6 @@
 
 namespace raft {
 
-// [waiting]
 /// A read that has not been released yet.
 struct WaitingRead {
   std::uint64_t number;  ///< ascending on this server
@@ -53,7 +52,6 @@ struct LeaderVerified {
   std::uint64_t up_to;
   std::uint32_t ticks;  ///< since it asked
 };
-// [waiting]-end
 
 /// The part of chapter 9.
 struct Reads {
@@ -155,7 +153,6 @@ struct Reads {
   }
   // [follower]-end
 
-  // [give-up]
   void on(const BecameCandidate&, auto& node) { give_up(node); }
   void on(const SteppedDown&, auto& node) { give_up(node); }
 
@@ -168,7 +165,6 @@ struct Reads {
     waiting.clear();
     asked = 0;
   }
-  // [give-up]-end
 
   auto fields() const { return std::tie(waiting, last_number, asked, ticks); }
   friend bool operator==(const Reads&, const Reads&) = default;

@@ -46,7 +46,6 @@ std::string to_string(const SessionCommand& said);
 /// None, if this is a command of no session. The result points into `text`.
 std::optional<SessionCommand> session_command_in(std::string_view text);
 
-// [answers]
 /// The answer to `open session`.
 std::string opened(std::uint64_t session);
 /// Which session was opened, if this is such an answer.
@@ -57,7 +56,6 @@ std::optional<std::uint64_t> opened_in(std::string_view answer);
 std::string session_has_ended(std::uint64_t session);
 /// Whether this is such an answer.
 bool says_session_has_ended(std::string_view answer);
-// [answers]-end
 
 /// A session in a snapshot; the text begins with a blank, and says how long it is.
 std::string in_snapshot(const OpenSession& session);

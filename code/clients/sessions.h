@@ -25,7 +25,6 @@
 
 namespace raft {
 
-// [sessions]
 /// A state machine with sessions around it; what belongs to none goes to `Machine` as it is.
 ///
 /// A session has one command under way at a time, so one answer is enough. A client with several
@@ -90,7 +89,6 @@ class Sessions {
   Machine machine_;
   std::vector<OpenSession> open_;
 };
-// [sessions]-end
 
 /// The sessions, in the order of their use, and then the machine's own image, which must not begin
 /// with a blank. Without a session it is the machine's image and nothing else.

@@ -72,7 +72,6 @@ struct VerifyBeforeRead {
   }
   // [confirm]-end
 
-  // [again]
   void on(const Tick&, auto&) {
     if (asks()) add_ticks(1);
   }
@@ -90,7 +89,6 @@ struct VerifyBeforeRead {
 
   // The round of an earlier reign is nobody's business any more.
   void on(const Elected&, auto&) { covered = verified; }
-  // [again]-end
 
   auto fields() const { return std::tie(round, covered, verified, confirmed, round_ticks); }
   friend bool operator==(const VerifyBeforeRead&, const VerifyBeforeRead&) = default;

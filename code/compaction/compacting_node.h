@@ -14,9 +14,7 @@ struct With<Node<Parts...>, More...> {
   using type = Node<Parts..., More...>;
 };
 
-// [node]
 /// The Raft of chapters 2 to 5, and snapshots.
 using CompactingNode = With<Raft, Compaction>::type;
-// [node]-end
 
 }  // namespace raft

@@ -112,7 +112,6 @@ struct Compaction {
   }
   // [cut]-end
 
-  // [retain]
   std::uint64_t pin_limit() const { return std::max(bytes_pinned, snapshot.size); }
 
   /// Whether a new snapshot has to wait, because it would restart a transfer that is progressing.
@@ -131,7 +130,6 @@ struct Compaction {
     }
     return cut;
   }
-  // [retain]-end
 
   void on(const Committed&, auto& node) {
     if (!transfers.empty()) measure_log(node);
@@ -319,7 +317,6 @@ struct Compaction {
   }
   // [take]-end
 
-  // [save]
   void on(const Saving& saving, const auto& node) {
     if (!unsaved && !log_is_another) return;
     saving.save.snapshot = std::exchange(unsaved, false);
@@ -334,9 +331,7 @@ struct Compaction {
     if (mine.current_term < snapshot.last.term) mine = {snapshot.last.term, std::nullopt};
     begin_after_snapshot(node);
   }
-  // [save]-end
 
-  // [readable]
   bool allows(const Plausible<InstallSnapshot>& question, const auto&) const {
     return decode_configuration(question.received.message.snapshot->members).has_value();
   }
@@ -347,7 +342,6 @@ struct Compaction {
     if (kept == Snapshot{}) return start == LogIndex{};
     return kept.last.index >= start && decode_configuration(kept.members).has_value();
   }
-  // [readable]-end
 
   auto fields() const {
     return std::tie(snapshot, transfers, arriving, bytes_per_piece, entries_kept, unsaved,

@@ -35,7 +35,6 @@ class LogPins {
     return std::ranges::find(pins_, follower, &LogPin::follower) != pins_.end();
   }
 
-  // [pins]
   /// Creates or renews the follower's pin.
   void pin(ServerId follower, LogIndex after) {
     release(follower);
@@ -60,7 +59,6 @@ class LogPins {
     for (LogPin& pin : pins_) ++pin.idle;
     std::erase_if(pins_, [](const LogPin& pin) { return pin.idle > max_idle; });
   }
-  // [pins]-end
 
   auto fields() const { return std::tie(pins_); }
   friend bool operator==(const LogPins&, const LogPins&) = default;

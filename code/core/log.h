@@ -84,7 +84,6 @@ class Log {
     entries_.insert(entries_.end(), entries.begin(), entries.end());
     last_index_ = last_index_.after(entries.size());
   }
-  // [truncate]
   /// Deletes the entry at `first` and all that follow it.
   void truncate_from(LogIndex first) {
     ensure(first > start_.index, "an index to truncate from");
@@ -92,9 +91,7 @@ class Log {
     entries_.resize(place_of(first));
     last_index_ = first.previous();
   }
-  // [truncate]-end
 
-  // [compact]
   /// Gives up the entries up to and including `last`, which is in the log or where it starts.
   void compact(LogIndex last) {
     ensure(last >= start_.index && last <= last_index(), "an index to compact up to");
@@ -108,7 +105,6 @@ class Log {
     last_index_ = start.index;
     entries_.clear();
   }
-  // [compact]-end
 
   // [matching]
   /// The consistency check: is there an entry with this index and term? (Figure 2, AppendEntries

@@ -9,7 +9,6 @@
 
 namespace raft {
 
-// [chance]
 /// Spreads what differs over all 64 bits: SplitMix64's last step.
 constexpr std::uint64_t stirred(std::uint64_t value) {
   value = (value ^ (value >> 30)) * 0xbf58476d1ce4e5b9u;
@@ -54,6 +53,5 @@ class Random {
  private:
   std::uint64_t state_;
 };
-// [chance]-end
 
 }  // namespace raft

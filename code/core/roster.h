@@ -67,7 +67,6 @@ class Roster {
   std::vector<Place> places_;
 };
 
-// [bytes]
 /// Of each place the seat (1 byte), the member's number (8), the length of what is said about it
 /// (4), and that. Numbers are written lowest byte first.
 inline std::string encode(const Roster& roster) {
@@ -104,6 +103,5 @@ inline std::optional<Roster> decode_roster(std::string_view bytes) {
   }
   return encode(roster) == all ? std::optional(std::move(roster)) : std::nullopt;
 }
-// [bytes]-end
 
 }  // namespace raft

@@ -22,7 +22,6 @@
 
 namespace raft {
 
-// [machine]
 /// A type whose values execute commands. The compiler can check the form; that `apply` is
 /// deterministic, and never fails but by an answer that says so, is the author's promise.
 template <class Machine>
@@ -30,9 +29,7 @@ concept StateMachine = std::regular<Machine> &&
     requires(Machine machine, std::string_view command) {
   { machine.apply(command) } -> std::same_as<std::string>;
 };
-// [machine]-end
 
-// [readable]
 /// A machine that can be asked without a command in the log, for the value of a key, say. What it
 /// answers changes nothing.
 template <class Machine>
@@ -40,7 +37,6 @@ concept ReadableMachine = StateMachine<Machine> &&
     requires(const Machine& machine, std::string_view question) {
   { machine.get(question) } -> std::same_as<std::string>;
 };
-// [readable]-end
 
 /// Executes one entry and returns the machine's answer. Entries that are not commands are the
 /// cluster's own business: the machine does not see them, and there is no answer.

@@ -39,10 +39,8 @@ struct ServerId {
   friend constexpr auto operator<=>(ServerId, ServerId) = default;
 };
 
-// [role]
 /// What a server is, for onlookers.
 enum class RoleName : std::uint8_t { follower, candidate, leader };
-// [role]-end
 
 /// The term and index of an entry, which together identify it (Log Matching, paper section 5.3).
 /// Positions are ordered by term first and index second: the later position is the more up-to-date
@@ -54,10 +52,8 @@ struct LogPosition {
   friend constexpr auto operator<=>(LogPosition, LogPosition) = default;
 };
 
-// [names]
 inline std::string to_string(Term term) { return std::to_string(term.value); }
 inline std::string to_string(LogIndex index) { return std::to_string(index.value); }
 inline std::string to_string(ServerId server) { return "S" + std::to_string(server.value); }
-// [names]-end
 
 }  // namespace raft

@@ -97,7 +97,6 @@ struct Election {
   }
   // [term-rule]-end
 
-  // [leap]
   /// Servers begin terms one by one, each after an election timeout at least. One that is so many
   /// ahead of us has not lived through them: the number was damaged on the way. Were it believed,
   /// there might be no later term left in which to elect anybody. This is no power of two: a bit
@@ -109,7 +108,6 @@ struct Election {
   bool allows(const Plausible<M>& question, const auto&) const {
     return question.received.term.value <= term_and_vote.current_term.value + farthest_leap;
   }
-  // [leap]-end
 
   // [vote]
   void on(const Current<RequestVote>& request, auto& node) {

@@ -34,8 +34,6 @@ struct Leader {
   friend bool operator==(const Leader&, const Leader&) = default;
 };
 
-// [role]
 using Role = std::variant<Follower, Candidate, Leader>;
-// [role]-end
 
 }  // namespace raft

@@ -121,12 +121,10 @@ struct Membership {
   }
   // [in-force]-end
 
-  // [stand]
   bool allows(const Candidacy&, const auto& node) const {
     if (members().electorate().contains(node.me)) return true;
     return !members_committed(node) && before().electorate().contains(node.me);
   }
-  // [stand]-end
 
   // [change]
   void on(const Reconfigure& wanted, auto& node) {
@@ -196,7 +194,6 @@ struct Membership {
   }
   // [catch-up]-end
 
-  // [seats]
   // Never in the place of one who is there still: two majorities could then meet in a seat alone.
   bool can_sit(const Roster& newcomers) const {
     return std::ranges::all_of(newcomers.places(), [&](const Roster::Place& place) {
@@ -218,7 +215,6 @@ struct Membership {
       node.followers->track(node.peers.without(place.seat), node.log.last_index());
     }
   }
-  // [seats]-end
 
   // [finish]
   void on(const Committed&, auto& node) {
@@ -238,7 +234,6 @@ struct Membership {
   }
   // [finish]-end
 
-  // [readable]
   bool allows(const Plausible<AppendEntries>& request, const auto&) const {
     return all_readable(request.received.message.entries.span());
   }
@@ -253,7 +248,6 @@ struct Membership {
              decode_configuration(entry.command).has_value();
     });
   }
-  // [readable]-end
 
   auto fields() const { return std::tie(configurations, change); }
   friend bool operator==(const Membership&, const Membership&) = default;

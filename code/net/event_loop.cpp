@@ -33,7 +33,6 @@ struct EventLoop::Impl {
   std::thread thread;
 };
 
-// [turns]
 // Input is handled before the tick, so a thread that was stalled does not mistake its own delay for
 // a silent leader. Missed ticks are not made up. Lease reads would need to know about them
 // (Server::missed_ticks).
@@ -52,7 +51,6 @@ void EventLoop::Impl::run(const Hooks& hooks) {
     busy = hooks.on_turn && hooks.on_turn();
   }
 }
-// [turns]-end
 
 void EventLoop::Impl::handle_ready_sockets() {
   int events = 0;

@@ -7,7 +7,6 @@
 
 namespace raft {
 
-// [for-all]
 /// What the nodes of all chapters say, so that one network can carry it. What none of a node's
 /// parts speaks (node/part.h), the node cannot say, and refuses to hear.
 using Message =
@@ -17,6 +16,5 @@ using Message =
 
 /// The effects of the book's nodes.
 using Effects = EffectsOf<Message>;
-// [for-all]-end
 
 }  // namespace raft

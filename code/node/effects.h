@@ -115,7 +115,6 @@ struct ReadAt {
   friend bool operator==(const ReadAt&, const ReadAt&) = default;
 };
 
-// [answer]
 /// What became of what somebody asked for; empty where nobody has answered.
 using Answer = std::variant<std::monostate, Accepted, ChangeBegun, TransferBegun, ReadAt, Refused>;
 
@@ -125,7 +124,6 @@ struct Answered {
   Answer answer;
   friend bool operator==(const Answered&, const Answered&) = default;
 };
-// [answer]-end
 
 // [effects]
 /// The effects of one step. The caller owns it and hands the same object to every step of a server,

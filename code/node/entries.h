@@ -85,7 +85,6 @@ class EntriesPool {
   LogIndex last_first_;  // 0, where no entry is, if nothing was handed out in this step
 };
 
-// [pool]
 inline Entries EntriesPool::take(const Log& log, LogIndex first, std::uint64_t most) {
   const std::span<const Entry> wanted = log.from(first, most);
   if (wanted.empty()) return {};
@@ -109,6 +108,5 @@ inline EntriesPool::Batch EntriesPool::unused() {
   if (batches_.size() < most_kept) batches_.push_back(batch);
   return batch;
 }
-// [pool]-end
 
 }  // namespace raft

@@ -14,7 +14,6 @@ namespace raft {
 
 // ---- events
 
-// [arrival]
 /// A message has arrived. Only the term rule of Election hears it; what is of the current term is
 /// then told again as Current, and nobody else need ever think about terms of the past.
 template <class M>
@@ -30,18 +29,14 @@ struct Current {
   ServerId from;
   const M& message;
 };
-// [arrival]-end
 
-// [departing]
 /// A message is about to leave; a part may still write its share into it.
 template <class M>
 struct Departing {
   ServerId to;
   M& message;
 };
-// [departing]-end
 
-// [reign]
 /// This server stands for election: its term is new, its vote its own.
 struct BecameCandidate {};
 
@@ -56,9 +51,7 @@ struct SteppedDown {};
 struct Voted {
   ServerId candidate;
 };
-// [reign]-end
 
-// [log-changes]
 /// Entries have been added at the end of the log; `first` is the first of them.
 struct Appended {
   LogIndex first;
@@ -73,21 +66,15 @@ struct Truncated {
 struct Committed {
   LogIndex before;
 };
-// [log-changes]-end
 
-// [abandoned]
 /// The leader gives up a membership change: a new server did not catch up.
 struct ChangeAbandoned {};
-// [abandoned]-end
 
-// [restored]
 /// The server starts again with what its disk kept. Told once, before any input.
 struct Restored {
   const Saved& saved;
 };
-// [restored]-end
 
-// [step-ends]
 /// All that the input caused has happened. Now comes what follows from all of it together: what can
 /// be committed is committed, and what is committed is executed. More may happen here.
 struct Settling {};
@@ -99,11 +86,9 @@ using StepEnding = Settling;  ///< its earlier name
 struct Saving {
   Save& save;
 };
-// [step-ends]-end
 
 // ---- questions
 
-// [plausible]
 /// Could an honest server have sent me this? Asked at the gate, before the term rule. What is not
 /// plausible is refused: something is wrong with its sender, or with the network.
 template <class M>
@@ -117,25 +102,19 @@ template <class M>
 struct Heed {
   const Received<M>& received;
 };
-// [plausible]-end
 
-// [sound]
 /// Could this server have saved that? Asked before it is restored.
 struct Sound {
   const Saved& saved;
 };
-// [sound]-end
 
-// [sending]
 /// May this message leave now? A part that objects holds it back.
 template <class M>
 struct Sending {
   ServerId to;
   const M& message;
 };
-// [sending]-end
 
-// [election-questions]
 /// May I stand for election?
 struct Candidacy {};
 
@@ -149,28 +128,21 @@ struct Vote {
 struct Decision {
   ServerSet in_favour;
 };
-// [election-questions]-end
 
-// [proposal]
 /// May I, the leader, take commands into my log? A part that objects says why in `why`.
 struct Proposal {
   Refusal& why;
 };
-// [proposal]-end
 
-// [commit-question]
 /// May I, the leader, commit the entry at this index, now that these servers hold it?
 struct Commit {
   LogIndex index;
   ServerSet holders;
 };
-// [commit-question]-end
 
-// [change-question]
 /// May I, the leader, change the members now? A part that objects says why in `why`.
 struct MembershipChange {
   Refusal& why;
 };
-// [change-question]-end
 
 }  // namespace raft

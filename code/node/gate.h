@@ -14,7 +14,6 @@
 
 namespace raft {
 
-// [ranges]
 /// Far above anything a cluster reaches and far below where an addition could wrap.
 inline constexpr std::uint64_t highest_number = std::uint64_t{1} << 62;
 
@@ -28,9 +27,7 @@ constexpr bool in_range(LogPosition p) {
   if (p.index.value == 0) return p.term.value == 0;
   return p.term.value != 0 && in_range(p.term) && in_range(p.index);
 }
-// [ranges]-end
 
-// [votes]
 /// Whether a server in `term` could say this at all.
 inline bool well_formed(const RequestVote& request, Term term) {
   // The sender has just begun a new term, so none of its entries can be of that term.
@@ -38,9 +35,7 @@ inline bool well_formed(const RequestVote& request, Term term) {
 }
 
 inline bool well_formed(const RequestVoteReply&, Term) { return true; }
-// [votes]-end
 
-// [entries]
 // Terms begin at 1 and never decrease along a log, and nobody holds an entry of a later term than
 // its own.
 inline bool in_order(Term before, std::span<const Entry> entries, Term last) {
@@ -61,9 +56,7 @@ inline bool well_formed(const AppendEntriesReply& reply, Term term) {
   return in_range(reply.match_index) && in_range(reply.prev_log_index) &&
          in_range(reply.conflict) && reply.conflict.term <= term;
 }
-// [entries]-end
 
-// [snapshots]
 inline bool well_formed(const InstallSnapshot& request, Term term) {
   const Snapshot& snapshot = *request.snapshot;
   return in_range(snapshot.last) && snapshot.last.index.value > 0 && snapshot.last.term <= term &&
@@ -72,9 +65,7 @@ inline bool well_formed(const InstallSnapshot& request, Term term) {
 }
 
 inline bool well_formed(const InstallSnapshotReply& reply, Term) { return in_range(reply.last); }
-// [snapshots]-end
 
-// [later-messages]
 inline bool well_formed(const VerifyLeader&, Term) { return true; }
 inline bool well_formed(const VerifyLeaderReply&, Term) { return true; }
 inline bool well_formed(const ReadIndex&, Term) { return true; }
@@ -86,9 +77,7 @@ inline bool well_formed(const RequestPreVote& request, Term term) {
 }
 inline bool well_formed(const RequestPreVoteReply&, Term) { return true; }
 inline bool well_formed(const TimeoutNow&, Term) { return true; }
-// [later-messages]-end
 
-// [gate]
 /// Whether an honest server sends this to me at all, whatever it says: it is from another server
 /// there is, and from a term that there can be.
 template <class... Bodies>
@@ -105,9 +94,7 @@ bool well_formed(const MessageOf<Bodies...>& message, ServerId me) {
          std::visit([&](const auto& body) { return well_formed(body, message.term); },
                     message.body);
 }
-// [gate]-end
 
-// [disk]
 /// Whether a server could have saved this: a vote for a server there is, terms that never decrease
 /// along the log, and none later than the current one. O(length of the log).
 inline bool well_formed(const Saved& saved) {
@@ -115,6 +102,5 @@ inline bool well_formed(const Saved& saved) {
   if (!in_range(current_term) || (voted_for && !in_range(*voted_for))) return false;
   return in_order(saved.log.term_at(saved.log.start()), saved.log.entries(), current_term);
 }
-// [disk]-end
 
 }  // namespace raft

@@ -12,7 +12,6 @@
 
 namespace raft {
 
-// [time]
 /// One unit of the server's own clock has passed. How long that is in real time is the driver's
 /// business; clocks that disagree may make the cluster slow, never wrong.
 struct Tick {};
@@ -22,9 +21,7 @@ struct ElectionTimeout {};
 
 /// It is time for the leader to be heard again. Ticks cause it; a scenario may, too.
 struct HeartbeatTimeout {};
-// [time]-end
 
-// [ticket]
 /// Names a question, so that its answer can be told from others; the driver chooses it. An answer
 /// may come steps later than its question.
 struct Ticket {
@@ -32,7 +29,6 @@ struct Ticket {
 
   friend bool operator==(Ticket, Ticket) = default;
 };
-// [ticket]-end
 
 /// Clients want these commands in the log, in this order. Taking many at once is how a busy driver
 /// spreads the cost of a message and of a disk write over many commands. The view need only live as

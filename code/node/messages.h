@@ -24,7 +24,6 @@
 
 namespace raft {
 
-// [traits]
 /// What a message and its fields are called wherever somebody reads them: in a trace, in a
 /// scenario, on a page. The fields are those of fields(), in that order.
 template <std::size_t count>
@@ -35,7 +34,6 @@ struct MessageTraits {
 MessageTraits(const char*)->MessageTraits<0>;
 template <std::size_t count>
 MessageTraits(const char*, const char* const (&)[count]) -> MessageTraits<count>;
-// [traits]-end
 
 /// A candidate asks for a vote (paper section 5.2).
 struct RequestVote {
@@ -82,7 +80,6 @@ struct AppendEntriesReply {
   friend bool operator==(const AppendEntriesReply&, const AppendEntriesReply&) = default;
 };
 
-// [install-snapshot]
 /// A leader's piece of its snapshot, for a follower that needs entries which are gone. Figure 13
 /// says of each piece where it belongs (`offset`) and of the last one that it is the last (`done`).
 /// Here each piece names the whole snapshot, size and checksum included: so who receives it knows
@@ -108,9 +105,7 @@ struct InstallSnapshotReply {
   auto fields() const { return std::tie(last, kept); }
   friend bool operator==(const InstallSnapshotReply&, const InstallSnapshotReply&) = default;
 };
-// [install-snapshot]-end
 
-// [reply-to]
 /// Which reply answers a request. Only requests have one.
 template <class Request>
 struct ReplyTo;
@@ -132,9 +127,7 @@ template <class M>
 concept Request = requires {
   typename ReplyTo<M>::type;
 };
-// [reply-to]-end
 
-// [verify-leader]
 /// A leader asks whether it still leads: who answers in its term follows nobody else. Dissertation
 /// section 6.4 does this with a round of heartbeats; a message of its own can say which round.
 struct VerifyLeader {
@@ -157,9 +150,7 @@ template <>
 struct ReplyTo<VerifyLeader> {
   using type = VerifyLeaderReply;
 };
-// [verify-leader]-end
 
-// [read-index]
 /// A follower has reads to answer, and asks its leader up to where it must have executed the log
 /// first. Dissertation section 6.4, last paragraph.
 struct ReadIndex {
@@ -183,9 +174,7 @@ template <>
 struct ReplyTo<ReadIndex> {
   using type = ReadIndexReply;
 };
-// [read-index]-end
 
-// [pre-vote]
 /// A server that has heard no leader for long asks who would vote for it, before it begins a term.
 /// Dissertation section 9.6.
 struct RequestPreVote {
@@ -208,18 +197,14 @@ template <>
 struct ReplyTo<RequestPreVote> {
   using type = RequestPreVoteReply;
 };
-// [pre-vote]-end
 
-// [timeout-now]
 /// A leader hands over: the receiver is to stand for election at once. Dissertation section 3.10.
 struct TimeoutNow {
   static constexpr MessageTraits traits{"TimeoutNow"};
   auto fields() const { return std::tuple<>(); }
   friend bool operator==(const TimeoutNow&, const TimeoutNow&) = default;
 };
-// [timeout-now]-end
 
-// [envelope]
 /// A message on its way: who says what to whom, and the sender's term when it did. Who sits in the
 /// two seats is looked at before the node sees the message (chapter 10), and not by the node.
 template <class... Bodies>
@@ -236,6 +221,5 @@ struct MessageOf {
   auto fields() const { return std::tie(from, to, term, body); }
   friend bool operator==(const MessageOf&, const MessageOf&) = default;
 };
-// [envelope]-end
 
 }  // namespace raft

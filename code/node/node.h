@@ -141,7 +141,6 @@ class Node : public Parts... {
   Outbox outbox_;
 };
 
-// [tell]
 template <class... Parts>
 template <class... Hearers, class Event>
 inline void Node<Parts...>::tell_each(part_checks::Some<Hearers...>, const Event& event) {
@@ -158,9 +157,7 @@ inline bool Node<Parts...>::all_allow(part_checks::Some<Objectors...>,
                                       const Question& question) const {
   return (Objectors::allows(question, *this) && ...);
 }
-// [tell]-end
 
-// [send]
 template <class... Parts>
 template <class M>
 bool Node<Parts...>::depart(ServerId to, M& message) {
@@ -172,7 +169,6 @@ bool Node<Parts...>::depart(ServerId to, M& message) {
                                   std::move(message), MemberId{}, MemberId{});
   return true;
 }
-// [send]-end
 
 // [step]
 template <class... Parts>
@@ -201,7 +197,6 @@ void Node<Parts...>::end() {
 }
 // [step]-end
 
-// [step-message]
 template <class... Parts>
 void Node<Parts...>::step(const Message& message, Effects& effects) {
   begin(effects);
@@ -238,9 +233,7 @@ void Node<Parts...>::receive(const Message& message, const M& body, Effects& eff
     }
   }
 }
-// [step-message]-end
 
-// [restore]
 template <class... Parts>
 bool Node<Parts...>::restore(const Saved& saved, Effects& effects) {
   begin(effects);
@@ -249,6 +242,5 @@ bool Node<Parts...>::restore(const Saved& saved, Effects& effects) {
   end();
   return sound;
 }
-// [restore]-end
 
 }  // namespace raft

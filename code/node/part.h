@@ -6,7 +6,6 @@
 
 namespace raft {
 
-// [declarations]
 /// The events for which a part has an `on`: `using hears = Events<Tick, Elected>;`.
 template <class...>
 struct Events {};
@@ -31,9 +30,7 @@ struct Joined<List<Some...>, List<More...>> {
 };
 template <class List, class More>
 using And = typename Joined<List, More>::type;
-// [declarations]-end
 
-// [builds-on]
 /// The parts that must stand before a part: `using builds_on = After<Election, Replication>;`. A
 /// part derived from another can stand in its place.
 template <class...>
@@ -42,6 +39,5 @@ struct After {};
 /// In such a list: a part that a node may lack, but that stands before if it is there.
 template <class Part>
 struct IfListed {};
-// [builds-on]-end
 
 }  // namespace raft

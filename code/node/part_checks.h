@@ -16,7 +16,6 @@ namespace raft::part_checks {
 
 // ---- what is declared; a part that declares nothing has empty lists
 
-// [declared]
 template <class Part>
 consteval auto events_of() {
   if constexpr (requires { typename Part::hears; })
@@ -45,11 +44,9 @@ consteval auto earlier_of() {
   else
     return After<>{};
 }
-// [declared]-end
 
 // ---- the messages of a node: those of all its parts, each once
 
-// [spoken]
 template <class M, class... Ms>
 inline constexpr bool one_of = (std::same_as<M, Ms> || ...);
 
@@ -77,11 +74,9 @@ auto wide_enough(const MessageOf<Known...>&, Messages<Ms...> spoken) {
 }
 template <class Spoken>
 using MessageFor = decltype(wide_enough(Message{}, Spoken{}));
-// [spoken]-end
 
 // ---- whether an event or a question is in a part's list
 
-// [listed]
 template <class Event, class Listed>
 inline constexpr bool means = std::same_as<Event, Listed>;
 template <template <class> class About, class M>
@@ -95,11 +90,9 @@ template <class Part, class Event>
 inline constexpr bool hears = among<Event>(events_of<Part>());
 template <class Part, class Question>
 inline constexpr bool objects_to = among<Question>(questions_of<Part>());
-// [listed]-end
 
 // ---- whether the function is there
 
-// [functions]
 // A part takes any node, so what is found out about it once holds for every node that lists it.
 struct AnyNode {};
 
@@ -126,11 +119,9 @@ constexpr bool check_question() {
                 "`bool allows(const Question&, const auto& node) const` for it");
   return true;
 }
-// [functions]-end
 
 // ---- whom an event or a question concerns
 
-// [concerned]
 template <class... Parts>
 struct Some {};
 template <class... Parts, class... More>
@@ -151,11 +142,9 @@ template <class Event, class... Parts>
 using Hearers = decltype((Some<>{} | ... | typename IfItHears<Parts, Event>::type{}));
 template <class Question, class... Parts>
 using Objectors = decltype((Some<>{} | ... | typename IfItObjects<Parts, Question>::type{}));
-// [concerned]-end
 
 // ---- all of it, for one part of a node
 
-// [check]
 // What stands in a list: itself, or the same about every message.
 template <class Listed>
 struct Meant {
@@ -186,11 +175,9 @@ template <class Part, class Spoken>
 constexpr bool checked() {
   return checked<Part, Spoken>(events_of<Part>(), questions_of<Part>());
 }
-// [check]-end
 
 // ---- the order of the parts
 
-// [order]
 template <class Part, class... Parts>
 consteval std::size_t place_of() {
   std::size_t place = 0;
@@ -218,6 +205,5 @@ template <class Part, class... Parts>
 consteval bool well_placed() {
   return all_before<Parts...>(place_of<Part, Parts...>(), earlier_of<Part>());
 }
-// [order]-end
 
 }  // namespace raft::part_checks

@@ -20,7 +20,6 @@ struct Timing {
   friend bool operator==(const Timing&, const Timing&) = default;
 };
 
-// [limits]
 /// How much a leader lets pile up.
 struct Limits {
   std::uint32_t messages_under_way = 64;          ///< to one follower, with entries
@@ -30,7 +29,6 @@ struct Limits {
 
   friend bool operator==(const Limits&, const Limits&) = default;
 };
-// [limits]-end
 
 /// The start of a node's life.
 struct Setup {
@@ -57,7 +55,6 @@ struct Setup {
   friend bool operator==(const Setup&, const Setup&) = default;
 };
 
-// [sound]
 /// Whether a server can live with these: it is one of S1 to S64, its timeouts are a range of at
 /// least one tick, its clock is not wholly wrong, and a message may carry at least one entry, or
 /// one byte of a snapshot.
@@ -71,6 +68,5 @@ constexpr bool sound(const Setup& setup) {
          setup.limits.messages_under_way >= 1 && setup.limits.entries_uncommitted >= 1 &&
          setup.limits.bytes_uncommitted >= 1;
 }
-// [sound]-end
 
 }  // namespace raft

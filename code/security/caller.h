@@ -21,7 +21,6 @@ struct Nobody {
   friend bool operator==(const Nobody&, const Nobody&) = default;
 };
 
-// [recognised]
 /// A user, as he was known when he was recognised.
 struct Recognised {
   std::string user = {};
@@ -30,7 +29,6 @@ struct Recognised {
   static auto parts(auto& self) { return std::tie(self.user, self.revision); }
   friend bool operator==(const Recognised&, const Recognised&) = default;
 };
-// [recognised]-end
 
 /// No client: a member does its duty, and ends a lease whose time has passed, say.
 struct TheCluster {

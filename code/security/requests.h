@@ -19,7 +19,6 @@
 
 namespace raft::security {
 
-// [permission]
 enum class Access : std::uint8_t { read, write, read_write };
 constexpr Access last_of(Access) { return Access::read_write; }
 
@@ -34,7 +33,6 @@ struct Permission {
   static auto parts(auto& self) { return std::tie(self.access, self.key, self.range_end); }
   friend bool operator==(const Permission&, const Permission&) = default;
 };
-// [permission]-end
 
 /// From now on everybody must say who he is. There must be a user `root` with the role `root`, or
 /// nobody could ever change anything again.
@@ -47,7 +45,6 @@ struct DisableAuth {
   friend bool operator==(const DisableAuth&, const DisableAuth&) = default;
 };
 
-// [users]
 struct AddUser {
   std::string name = {};
   std::string password_hash = {};  ///< of bcrypt; empty: nobody becomes this user by a password
@@ -69,9 +66,7 @@ struct DeleteUser {
   static auto parts(auto& self) { return std::tie(self.name); }
   friend bool operator==(const DeleteUser&, const DeleteUser&) = default;
 };
-// [users]-end
 
-// [roles]
 struct GrantRole {
   std::string user = {};
   std::string role = {};
@@ -115,9 +110,7 @@ struct RevokePermission {
   static auto parts(auto& self) { return std::tie(self.role, self.key, self.range_end); }
   friend bool operator==(const RevokePermission&, const RevokePermission&) = default;
 };
-// [roles]-end
 
-// [keep-session]
 /// Who asks has said his password, or has used his token again. From then on the token stands for
 /// him, at every member. Only its hash is known to the log: who reads a disk cannot use it. And as
 /// the machine has no clock, whoever writes the command says what time it is.
@@ -132,7 +125,6 @@ struct KeepSession {
   static auto parts(auto& self) { return std::tie(self.token_hash, self.now, self.until); }
   friend bool operator==(const KeepSession&, const KeepSession&) = default;
 };
-// [keep-session]-end
 
 using UsersRequest =
     std::variant<EnableAuth, DisableAuth, AddUser, ChangePassword, DeleteUser, GrantRole,

@@ -64,7 +64,6 @@ std::expected<void, Error> Users::execute(const Caller& caller, const UsersReque
       request);
 }
 
-// [changed]
 Users::Done Users::changed() {
   ++revision_;
   return {};
@@ -86,9 +85,7 @@ std::vector<std::string> Users::users_with(const std::string& role) const {
   for (; grant != grants_.end() && grant->first == role; ++grant) names.push_back(grant->second);
   return names;
 }
-// [changed]-end
 
-// [on-and-off]
 Users::Done Users::perform(const EnableAuth&) {
   const User* const user = find(users_, root);
   if (user == nullptr) return std::unexpected(Error::root_user_not_exist);
@@ -102,9 +99,7 @@ Users::Done Users::perform(const DisableAuth&) {
   expiries_.clear();
   return changed();
 }
-// [on-and-off]-end
 
-// [users]
 Users::Done Users::perform(const AddUser& request) {
   if (request.name.empty()) return std::unexpected(Error::user_empty);
   if (users_.contains(request.name)) return std::unexpected(Error::user_exists);
@@ -131,9 +126,7 @@ Users::Done Users::perform(const DeleteUser& request) {
   users_.erase(request.name);
   return changed();
 }
-// [users]-end
 
-// [roles]
 Users::Done Users::perform(const GrantRole& request) {
   User* const user = find(users_, request.user);
   if (user == nullptr) return std::unexpected(Error::user_not_found);
@@ -207,7 +200,6 @@ Users::Done Users::perform(const RevokePermission& request) {
   if (revoked == 0) return std::unexpected(Error::permission_not_granted);
   return changed(*role);
 }
-// [roles]-end
 
 // ---- who is who
 

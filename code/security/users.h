@@ -34,7 +34,6 @@ namespace raft::security {
 /// Who may do everything, as a user and as a role.
 inline constexpr std::string_view root = "root";
 
-// [kept]
 struct User {
   std::string name = {};
   std::string password_hash = {};       ///< empty: no password is his
@@ -77,7 +76,6 @@ struct UsersState {
     return std::tie(self.enabled, self.revision, self.users, self.roles, self.sessions);
   }
 };
-// [kept]-end
 
 /// A regular value.
 class Users {

@@ -21,11 +21,9 @@
 
 namespace raft {
 
-// [input]
 /// One input of a server.
 using Input = std::variant<Tick, ElectionTimeout, HeartbeatTimeout, Propose, Reconfigure,
                            TransferLeadership, Message>;
-// [input]-end
 
 /// What a server tells its node of what it does itself: a snapshot is made, clients want to read,
 /// the log is written.

@@ -110,7 +110,6 @@ class StepwiseDriver final : public Driver {
 
   std::optional<std::string> rot(Random&) override { return std::nullopt; }
 
-  // [work]
   void work(VirtualTime now, Random& random) override {
     if (!saving_) return;
     if (!disk_due_) {
@@ -127,7 +126,6 @@ class StepwiseDriver final : public Driver {
     disk_.synced();
     saving_ = false;
   }
-  // [work]-end
 
   bool go_on() override {
     if (entries_per_snapshot_ == 0 || saving_ || failure_) return false;

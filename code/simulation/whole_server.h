@@ -157,7 +157,6 @@ class WholeServer final : public Driver {
     return "a bit flips in byte " + std::to_string(byte.offset) + " of " + byte.file;
   }
 
-  // [work]
   void work(VirtualTime now, Random& random) override {
     // Only a wrong one does.
     if constexpr (LooksAtClock<Machine>) server_->machine().look_at_clock(now);
@@ -170,7 +169,6 @@ class WholeServer final : public Driver {
     disk_.kill();
     disk_due_.reset();
   }
-  // [work]-end
 
   bool go_on() override {
     if constexpr (Compacts<Hosted>) {

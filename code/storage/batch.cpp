@@ -67,7 +67,6 @@ std::optional<WholeBatch> whole_batch(std::string_view segment, const BatchPlace
   return batch;
 }
 
-// [rest]
 // What stands behind the last whole batch.
 FoundBatch find_rest(std::string_view segment, const BatchPlace& place) {
   std::uint64_t size = 0;  // of the torn batch, once a sector of it was found
@@ -82,7 +81,6 @@ FoundBatch find_rest(std::string_view segment, const BatchPlace& place) {
   if (size > segment.size() - place.offset) return DamagedBatch{.offset = place.offset};
   return TornBatch{.size = size};
 }
-// [rest]-end
 
 }  // namespace
 
@@ -90,7 +88,6 @@ std::uint64_t batch_size(std::uint64_t payload_size) {
   return (payload_size + sector_payload - 1) / sector_payload * sector_size;
 }
 
-// [seal]
 SealedBatch seal(std::string_view payload, const BatchPlace& place) {
   ensure(!payload.empty(), "a batch with a record in it");
   SealedBatch sealed{.bytes = {}, .chain = place.chain};
@@ -113,7 +110,6 @@ SealedBatch seal(std::string_view payload, const BatchPlace& place) {
   }
   return sealed;
 }
-// [seal]-end
 
 FoundBatch find_batch(std::string_view segment, const BatchPlace& place) {
   if (place.offset >= segment.size()) return NothingWritten{};

@@ -91,7 +91,6 @@ struct SyncDirectory {
 
 using DiskWork = std::variant<Create, Write, Zero, Sync, Rename, Remove, SyncDirectory, Read>;
 
-// [operation]
 /// Something to be done on the disk. Who asks gives it a number, by which it hears of the end.
 struct DiskOperation {
   std::uint64_t number = 0;
@@ -100,7 +99,6 @@ struct DiskOperation {
   friend bool operator==(const DiskOperation&, const DiskOperation&) = default;
 };
 using DiskOperations = std::vector<DiskOperation>;
-// [operation]-end
 
 /// Why something could not be done: what was tried on which file, what the system says of it, and
 /// what can be done about it. A sentence for people.

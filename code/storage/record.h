@@ -27,7 +27,6 @@
 
 namespace raft::storage {
 
-// [records]
 /// A segment begins: what must be known of the segments before it, which may have been given up.
 struct SegmentBegins {
   std::uint32_t chain = 0;  ///< the chain of the last batch before this segment (storage/batch.h)
@@ -57,7 +56,6 @@ struct LogStart {
 };
 
 using Record = std::variant<SegmentBegins, TermAndVote, EntriesAfter, LogStart>;
-// [records]-end
 
 void encode(const SegmentBegins& begins, std::string& out);
 void encode(const TermAndVote& term_and_vote, std::string& out);

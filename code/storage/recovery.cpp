@@ -47,7 +47,6 @@ class Recovery {
   }
 
  private:
-  // [read-segment]
   // Reads a segment and performs what it says; what speaks against it.
   std::optional<Unrecoverable> read(std::uint64_t number) {
     auto segment = read_segment(disk_, number, std::move(memory_));
@@ -80,7 +79,6 @@ class Recovery {
     memory_ = std::move(segment->bytes);
     return std::nullopt;
   }
-  // [read-segment]-end
 
   // A log that grows step by step touches twice the memory that it ends with. So, once the first
   // segment is read, we guess that each of that size has as many entries. Others do not count: a

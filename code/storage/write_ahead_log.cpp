@@ -43,7 +43,6 @@ WriteAheadLog::WriteAheadLog(const LogSettings& settings, const Saved& saved, Lo
 
 // ---- saves gather
 
-// [gather]
 std::uint64_t WriteAheadLog::write(const Save& save, const Log& node_log) {
   if (save.term_and_vote) {
     encode(*save.term_and_vote, pending_);
@@ -64,11 +63,9 @@ std::uint64_t WriteAheadLog::write(const Save& save, const Log& node_log) {
   }
   return ++gathered_saves_;
 }
-// [gather]-end
 
 // ---- a batch is sealed
 
-// [flush]
 void WriteAheadLog::flush(DiskOperations& out) {
   if (stopped_ || awaited_ != 0) return;
   if (!first_.empty()) {
@@ -86,7 +83,6 @@ void WriteAheadLog::flush(DiskOperations& out) {
   if (manifest_outdated_) update_manifest(out);
   prepare_spare(oldest_unneeded, out);
 }
-// [flush]-end
 
 void WriteAheadLog::seal_pending(DiskOperations& out) {
   if (segments_.empty() || batch_size(pending_.size()) > segments_.back().size - end_) {
@@ -196,7 +192,6 @@ bool WriteAheadLog::unneeded(std::size_t oldest) const {
   return oldest < segments_.size() && segments_[oldest].settled <= sealed_.start.index;
 }
 
-// [completed]
 void WriteAheadLog::completed(const DiskCompletion& completion) {
   if (stopped_) return;
   if (completion.error) {
@@ -208,7 +203,6 @@ void WriteAheadLog::completed(const DiskCompletion& completion) {
   ready_ = true;
   durable_ = sealed_saves_;
 }
-// [completed]-end
 
 void WriteAheadLog::ask(DiskWork work, DiskOperations& out) {
   out.push_back({.number = ++number_, .work = std::move(work)});

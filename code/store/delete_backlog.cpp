@@ -27,7 +27,6 @@ void visit_keys(const KeyRange& range, LeaseId lease, const Keyspace& keys, cons
 
 }  // namespace
 
-// [conflicts]
 // Finds out whether requests involve pending keys.
 class DeleteBacklog::Conflicts {
  public:
@@ -100,7 +99,6 @@ class DeleteBacklog::Conflicts {
   const Keyspace& keys_;
   const Leases& leases_;
 };
-// [conflicts]-end
 
 void DeleteBacklog::add(const KeyRange& range, std::uint64_t count, std::size_t slice,
                         Keyspace& keys) {
@@ -122,7 +120,6 @@ void DeleteBacklog::add(Delete deferred, Keyspace& keys) {
   deletes_.push_back(std::move(deferred));
 }
 
-// [advance]
 void DeleteBacklog::advance(Keyspace& keys, Leases& leases) {
   Delete& deferred = deletes_.front();
   std::vector<const KeyValue*> slice;  // the history keeps them alive
@@ -142,7 +139,6 @@ void DeleteBacklog::advance(Keyspace& keys, Leases& leases) {
   deferred.first = slice.back()->key + '\0';
   if (deferred.keys_left == 0) deletes_.erase(deletes_.begin());
 }
-// [advance]-end
 
 void DeleteBacklog::finish(Keyspace& keys, Leases& leases) {
   while (!empty()) advance(keys, leases);

@@ -9,7 +9,6 @@
 namespace raft::store {
 namespace {
 
-// [any]
 template <class T>
 std::string as_bytes(const T& value) {
   std::string bytes;
@@ -28,7 +27,6 @@ std::expected<T, std::string> value_in(std::string_view bytes, const char* what)
           ? std::to_string(reader.rest().size()) + " bytes too many stand behind " + what
           : "these bytes are not " + std::string(what) + "; another version may have written them");
 }
-// [any]-end
 
 // An answer, as something that can be read into.
 struct Outcome {

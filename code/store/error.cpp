@@ -7,7 +7,6 @@ namespace raft::store {
 ErrorText describe(Error error) {
   using enum StatusCode;
   switch (error) {
-    // [of-requests]
     case Error::empty_key:
       return {invalid_argument, "etcdserver: key is not provided"};
     case Error::key_not_found:
@@ -42,9 +41,7 @@ ErrorText describe(Error error) {
     // The one that etcd does not have: its members stop in this case.
     case Error::no_command:
       return {internal, "the log entry is not a valid store request"};
-    // [of-requests]-end
 
-    // [of-members]
     case Error::no_leader:
       return {unavailable, "etcdserver: no leader"};
     case Error::not_leader:
@@ -80,9 +77,7 @@ ErrorText describe(Error error) {
               "etcdserver: can only promote a learner member which is in sync with leader"};
     case Error::too_many_learners:
       return {failed_precondition, "etcdserver: too many learner members in cluster"};
-    // [of-members]-end
 
-    // [of-rights]
     case Error::auth_not_enabled:
       return {failed_precondition, "etcdserver: authentication is not enabled"};
     case Error::auth_failed:
@@ -120,7 +115,6 @@ ErrorText describe(Error error) {
     // bcrypt would look at the first 72 bytes only, and stop at a zero byte.
     case Error::unusable_password:
       return {invalid_argument, "a password must have 1 to 72 bytes and no NUL byte"};
-    // [of-rights]-end
 
     case Error::unhealthy:
       return {unavailable, "etcdserver: unhealthy cluster"};

@@ -23,7 +23,6 @@ enum class StatusCode : std::uint8_t {
   unauthenticated = 16,
 };
 
-// [errors]
 /// Why a request has no effect and no result.
 enum class Error : std::uint8_t {
   // What the request says.
@@ -62,7 +61,6 @@ enum class Error : std::uint8_t {
   member_not_learner,
   learner_not_ready,
   too_many_learners,
-  // [of-rights]
   // Who may do what (security/users.h).
   auth_not_enabled,
   auth_failed,
@@ -82,13 +80,11 @@ enum class Error : std::uint8_t {
   permission_not_granted,
   invalid_auth_management,
   unusable_password,
-  // [of-rights]-end
   unhealthy,
   response_too_large,
   canceled,
 };
 constexpr Error last_of(Error) { return Error::canceled; }
-// [errors]-end
 
 /// As a client is told.
 struct ErrorText {

@@ -29,7 +29,6 @@
 
 namespace raft::store {
 
-// [writer]
 /// Appends values to a text.
 class FieldWriter {
  public:
@@ -52,7 +51,6 @@ class FieldWriter {
     out_.u32(static_cast<std::uint32_t>(text.size()));
     out_.bytes(text);
   }
-  // [write-many]
   template <class T>
   void add(const std::optional<T>& value) {
     add(value.has_value());
@@ -77,14 +75,11 @@ class FieldWriter {
   void add(const T& value) {
     std::apply([&](const auto&... part) { (add(part), ...); }, T::parts(value));
   }
-  // [write-many]-end
 
  private:
   storage::Encoder out_;
 };
-// [writer]-end
 
-// [reader]
 /// Takes values from the front of a text, which may be anything. It allocates no more than a small
 /// multiple of the text, and descends into no more than `deepest` variants.
 class FieldReader {
@@ -97,7 +92,6 @@ class FieldReader {
   bool at_end() const { return sound() && in_.rest().empty(); }
   std::string_view rest() const { return in_.rest(); }
 
-  // [take]
   template <std::integral T>
   void take(T& number) {
     if constexpr (std::same_as<T, bool>) {
@@ -141,7 +135,6 @@ class FieldReader {
   void take(T& value) {
     std::apply([&](auto&... part) { (take(part), ...); }, T::parts(value));
   }
-  // [take]-end
 
  private:
   static constexpr int deepest = 200;  // more than a transaction may be (store/request_check.h)
@@ -160,6 +153,5 @@ class FieldReader {
   bool sound_ = true;
   int depth_ = 0;
 };
-// [reader]-end
 
 }  // namespace raft::store

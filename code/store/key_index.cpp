@@ -22,7 +22,6 @@ KeyIndex::Table::Iterator KeyIndex::find(std::string_view key) const {
   return entry != end() && entry->place() == key ? entry : end();
 }
 
-// [count]
 KeyIndex::Count KeyIndex::count(const KeyRange& range, Revision revision) const {
   Count count;
   scan(
@@ -40,7 +39,6 @@ KeyIndex::Count KeyIndex::count(const KeyRange& range, Revision revision) const 
       });
   return count;
 }
-// [count]-end
 
 std::uint64_t KeyIndex::live_bytes(const KeyRange& range) const {
   std::uint64_t bytes = 0;

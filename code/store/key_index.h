@@ -16,7 +16,6 @@
 
 namespace raft::store {
 
-// [entry]
 /// The key of an index entry. A short key is copied, so that comparing it follows no pointer. A
 /// long one refers to the bytes it was made from, which saves an allocation.
 class IndexKey {
@@ -73,7 +72,6 @@ struct LiveKeys {
     bytes -= other.bytes;
   }
 };
-// [entry]-end
 
 /// A regular value that is copied in O(1). For threads, see SortedTable.
 class KeyIndex {

@@ -18,7 +18,6 @@ using Revision = std::int64_t;
 /// The name of a lease; 0 is none.
 using LeaseId = std::int64_t;
 
-// [key-value]
 /// What a key was given by one change. Immutable, and shared by all that hold it (core/shared.h):
 /// the history, the answer to a reader, and the events of a thousand watches have these bytes once.
 struct KeyValue {
@@ -41,7 +40,6 @@ struct KeyValue {
   }
   friend bool operator==(const KeyValue&, const KeyValue&) = default;
 };
-// [key-value]-end
 
 /// A change, as a watch tells it.
 struct Event {
@@ -52,7 +50,6 @@ struct Event {
   friend bool operator==(const Event&, const Event&) = default;
 };
 
-// [key-range]
 /// Which keys a request is about, by the rule of etcd: without `range_end` it is `key` alone; with
 /// the one byte 0 as `range_end` it is `key` and all behind it; otherwise all from `key` to before
 /// `range_end`. Refers to the bytes that it was made of.
@@ -77,6 +74,5 @@ class KeyRange {
   std::string_view key_;
   std::string_view end_;
 };
-// [key-range]-end
 
 }  // namespace raft::store

@@ -30,7 +30,6 @@ std::int64_t Keyspace::count(const KeyRange& range, Revision revision) const {
   return past ? counts_.count(index_, range, revision) : index_.count(range, revision).keys;
 }
 
-// [changes]
 template <class ChangeOf>
 Keyspace::Before Keyspace::change(std::string_view key, ChangeOf change_of) {
   const auto entry = index_.find(key);
@@ -43,7 +42,6 @@ Keyspace::Before Keyspace::change(std::string_view key, ChangeOf change_of) {
   index_.add(entry, std::move(change));
   return before;
 }
-// [changes]-end
 
 Keyspace::Before Keyspace::put(std::string_view key, std::optional<std::string> value,
                                std::optional<LeaseId> lease) {
@@ -95,7 +93,6 @@ void Keyspace::remove_reserved(std::string_view key, Revision revision, Sequence
   index_.add(entry, std::move(tombstone));
 }
 
-// [compact]
 void Keyspace::compact(Revision revision) {
   ensure(revision > compacted_ && revision <= revision_, "a revision that can be compacted");
   compacted_ = revision;
@@ -118,9 +115,7 @@ void Keyspace::tidy(std::size_t changes) {
     }
   }
 }
-// [compact]-end
 
-// [mark-and-sweep]
 // Both return the number of changes that they handled, which is at most `budget`.
 std::size_t Keyspace::mark(std::size_t budget) {
   std::vector<Change> removed;
@@ -152,9 +147,7 @@ std::size_t Keyspace::sweep(std::size_t budget) {
 Keyspace::History::Iterator Keyspace::seek(Sequence sequence) const {
   return history_.partition_point([&](const Change& one) { return one.sequence() < sequence; });
 }
-// [mark-and-sweep]-end
 
-// [one-key]
 // A change up to the compacted revision makes the key's earlier changes obsolete. A tombstone is
 // obsolete itself, unless it is at the compacted revision, where a watch may still start. (etcd has
 // lost that event: issues 18089 and 19179.)
@@ -165,7 +158,6 @@ void Keyspace::trim_key(const Change& change, std::vector<Change>& removed) {
     index_.trim(change->key, change.sequence(), removed);
   }
 }
-// [one-key]-end
 
 bool Keyspace::is_forgotten(const KeyValue& change) const {
   if (!needs_tidy() || change.mod_revision > compacted_) return false;

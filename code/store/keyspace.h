@@ -33,7 +33,6 @@
 
 namespace raft::store {
 
-// [key-history]
 /// The changes of one key, oldest first. Kept for programs written against earlier releases;
 /// Keyspace uses IndexEntry (store/key_index.h).
 struct KeyHistory {
@@ -45,7 +44,6 @@ struct KeyHistory {
   /// The last change up to this revision; null if there is none.
   const Shared<KeyValue>* at(Revision revision) const;
 };
-// [key-history]-end
 
 /// Consecutive changes of the history that are in key order: the tombstones of a deferred delete.
 struct SortedRun {
@@ -65,7 +63,6 @@ class Keyspace {
   /// Of a snapshot, whose history comes by restore().
   Keyspace(Revision revision, Revision compacted) : revision_(revision), compacted_(compacted) {}
 
-  // [ask]
   Revision revision() const { return revision_; }
   /// The same, or the next one if a transaction goes on and has changed something.
   Revision revision_in_transaction() const;
@@ -91,9 +88,7 @@ class Keyspace {
   std::int64_t count(const KeyRange& range, Revision revision) const;
   /// The sum of KeyValue::bytes() over the range at the latest revision. O(log n).
   std::uint64_t live_bytes(const KeyRange& range) const { return index_.live_bytes(range); }
-  // [ask]-end
 
-  // [change]
   using Before = std::optional<Shared<KeyValue>>;
   /// @param value, lease  none: as it was  @return what was there before
   Before put(std::string_view key, std::optional<std::string> value, std::optional<LeaseId> lease);
@@ -118,7 +113,6 @@ class Keyspace {
   void tidy(std::size_t changes);
   /// Whether tidy() has work left.
   bool needs_tidy() const { return marking_ || !obsolete_.empty() || tidy_target_ < compacted_; }
-  // [change]-end
 
   friend bool operator==(const Keyspace& a, const Keyspace& b) {
     return a.revision_ == b.revision_ && a.compacted_ == b.compacted_ && a.history_ == b.history_;
@@ -149,7 +143,6 @@ class Keyspace {
   SequenceSet obsolete_;             // removed from the index, but still in the history
 };
 
-// [visit]
 template <class Visit>
 void Keyspace::visit(const KeyRange& range, Revision revision, Visit visit,
                      Direction direction) const {
@@ -161,6 +154,5 @@ void Keyspace::visit(const KeyRange& range, Revision revision, Visit visit,
         return kv == nullptr || visit(*kv);
       });
 }
-// [visit]-end
 
 }  // namespace raft::store

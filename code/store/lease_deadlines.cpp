@@ -28,7 +28,6 @@ void LeaseDeadlines::forget(LeaseId id) {
   deadlines_.erase(found);
 }
 
-// [expired]
 std::vector<LeaseId> LeaseDeadlines::expired(Time now) const {
   std::vector<LeaseId> ids;
   for (const auto& [deadline, id] : in_order_) {
@@ -37,7 +36,6 @@ std::vector<LeaseId> LeaseDeadlines::expired(Time now) const {
   }
   return ids;
 }
-// [expired]-end
 
 std::optional<LeaseDeadlines::Time> LeaseDeadlines::next() const {
   return in_order_.empty() ? std::nullopt : std::optional(in_order_.begin()->first);
@@ -48,7 +46,6 @@ std::optional<LeaseDeadlines::Time> LeaseDeadlines::deadline(LeaseId id) const {
   return found == deadlines_.end() ? std::nullopt : std::optional(found->second);
 }
 
-// [remaining]
 std::optional<std::int64_t> LeaseDeadlines::remaining(LeaseId id, Time now) const {
   const auto found = deadlines_.find(id);
   if (found == deadlines_.end()) return std::nullopt;
@@ -64,6 +61,5 @@ LeaseCheckpoint LeaseDeadlines::checkpoint(Time now) const {
   }
   return checkpoint;
 }
-// [remaining]-end
 
 }  // namespace raft::store

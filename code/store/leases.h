@@ -18,7 +18,6 @@
 
 namespace raft::store {
 
-// [lease]
 struct Lease {
   LeaseId id = 0;
   std::int64_t ttl = 0;        ///< as it was granted, in seconds
@@ -27,7 +26,6 @@ struct Lease {
   static auto parts(auto& self) { return std::tie(self.id, self.ttl, self.remaining); }
   friend bool operator==(const Lease&, const Lease&) = default;
 };
-// [lease]-end
 
 /// A regular value.
 class Leases {

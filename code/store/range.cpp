@@ -24,7 +24,6 @@ bool is_shown(const KeyValue& kv, const Range& range) {
          within(kv.create_revision, range.min_create_revision, range.max_create_revision);
 }
 
-// [order]
 // Sorts the first `limit` keys into place. Ties are broken by key, always in ascending order.
 template <class Part>
 void sort_by(Part part, SortOrder order, std::size_t limit, Found& found) {
@@ -52,7 +51,6 @@ void sort(const Range& range, std::size_t limit, Found& found) {
       return sort_by(&KeyValue::value, range.sort_order, limit, found);
   }
 }
-// [order]-end
 
 Shared<KeyValue> without_value(const KeyValue& kv) {
   return KeyValue{.key = kv.key,
@@ -82,7 +80,6 @@ RangeResponse read(const Range& range, const Keyspace& keys) {
   return read(range, keys, budget);
 }
 
-// [read]
 RangeResponse read(const Range& range, const Keyspace& keys, ResponseBudget& budget) {
   if (!budget.collecting()) return {};
   const KeyRange wanted(range.key, range.range_end);
@@ -118,6 +115,5 @@ RangeResponse read(const Range& range, const Keyspace& keys, ResponseBudget& bud
   }
   return response;
 }
-// [read]-end
 
 }  // namespace raft::store

@@ -20,7 +20,6 @@ constexpr std::int64_t longest_ttl = 9'000'000'000;  // seconds, as in etcd
 
 // ---- which keys a transaction changes
 
-// [end]
 // Where a range ends: before `text`, or behind it, or nowhere.
 struct End {
   bool nowhere = false;
@@ -38,9 +37,7 @@ End end_of(const DeleteRange& request) {
   if (request.range_end == std::string_view("\0", 1)) return {.nowhere = true};
   return {.text = request.range_end};
 }
-// [end]-end
 
-// [changed-keys]
 // The keys that something puts, and the ranges that it deletes, which are joined where they meet.
 class Changes {
  public:
@@ -85,9 +82,7 @@ class Changes {
   std::set<std::string_view> puts_;
   std::map<std::string_view, End> removed_;
 };
-// [changed-keys]-end
 
-// [changes-of]
 using ChangesOrError = std::expected<Changes, Error>;
 
 ChangesOrError changes_of(const std::vector<Operation>& operations);
@@ -123,11 +118,9 @@ ChangesOrError changes_of(const std::vector<Operation>& operations) {
   }
   return all;
 }
-// [changes-of]-end
 
 // ---- each request by itself
 
-// [objection]
 using Objection = std::optional<Error>;
 
 // What is left for a transaction and for those inside it.
@@ -152,7 +145,6 @@ Objection objection(const Put& request, TxnLimits) {
 Objection objection(const DeleteRange& request, TxnLimits) {
   return request.key.empty() ? Objection(Error::empty_key) : std::nullopt;
 }
-// [of-transactions]
 Objection objection(const Txn& request, TxnLimits limits) {
   const std::size_t operations =
       std::max({request.compare.size(), request.success.size(), request.failure.size()});
@@ -172,7 +164,6 @@ Objection objection(const Txn& request, TxnLimits limits) {
   }
   return std::nullopt;
 }
-// [of-transactions]-end
 Objection objection(const LeaseGrant& request, TxnLimits) {
   return request.ttl > longest_ttl ? Objection(Error::lease_ttl_too_large) : std::nullopt;
 }
@@ -185,11 +176,9 @@ Objection whole_objection_to(const AnyRequest& request, TxnLimits limits) {
   const ChangesOrError changes = changes_of(*txn);
   return changes ? std::nullopt : Objection(changes.error());
 }
-// [objection]-end
 
 // ---- space
 
-// [space]
 template <class Other>
 std::uint64_t space(const Other&) {
   return 0;
@@ -207,7 +196,6 @@ std::uint64_t space(const Txn& request) {
   };
   return std::max(of_branch(request.success), of_branch(request.failure));
 }
-// [space]-end
 }  // namespace
 
 std::optional<Error> objection_to(const Request& request) {

@@ -16,7 +16,6 @@
 
 namespace raft::store {
 
-// [range]
 enum class SortOrder : std::uint8_t { none, ascend, descend };
 constexpr SortOrder last_of(SortOrder) { return SortOrder::descend; }
 enum class SortTarget : std::uint8_t { key, version, create, mod, value };
@@ -45,9 +44,7 @@ struct Range {
   }
   friend bool operator==(const Range&, const Range&) = default;
 };
-// [range]-end
 
-// [put-and-delete]
 struct Put {
   std::string key = {};
   std::string value = {};
@@ -71,9 +68,7 @@ struct DeleteRange {
   static auto parts(auto& self) { return std::tie(self.key, self.range_end, self.prev_kv); }
   friend bool operator==(const DeleteRange&, const DeleteRange&) = default;
 };
-// [put-and-delete]-end
 
-// [compare]
 enum class CompareResult : std::uint8_t { equal, greater, less, not_equal };
 constexpr CompareResult last_of(CompareResult) { return CompareResult::not_equal; }
 enum class CompareTarget : std::uint8_t { version, create, mod, value, lease };
@@ -94,9 +89,7 @@ struct Compare {
   }
   friend bool operator==(const Compare&, const Compare&) = default;
 };
-// [compare]-end
 
-// [txn]
 /// `success`, if all of `compare` hold, and `failure` otherwise; all of it or nothing. Transactions
 /// in it choose their branch by the state before the whole, too. A template only since Operation
 /// has it as a member.
@@ -118,7 +111,6 @@ struct Operation {
   friend bool operator==(const Operation&, const Operation&) = default;
 };
 using Txn = TxnOf<Operation>;
-// [txn]-end
 
 /// Forgets what was superseded before `revision`. No state before it can be read any more.
 struct Compact {
@@ -128,7 +120,6 @@ struct Compact {
   friend bool operator==(const Compact&, const Compact&) = default;
 };
 
-// [leases]
 /// Makes a lease. Its keys end when it is revoked, and it is revoked when its time has passed;
 /// who decides that is the leader (store/lease_deadlines.h).
 struct LeaseGrant {
@@ -163,9 +154,7 @@ struct LeaseCheckpoint {
   static auto parts(auto& self) { return std::tie(self.remaining); }
   friend bool operator==(const LeaseCheckpoint&, const LeaseCheckpoint&) = default;
 };
-// [leases]-end
 
-// [alarms]
 enum class AlarmType : std::uint8_t { none, no_space, corrupt };
 constexpr AlarmType last_of(AlarmType) { return AlarmType::corrupt; }
 
@@ -189,7 +178,6 @@ struct ClearAlarm {
   static auto parts(auto& self) { return std::tie(self.alarm); }
   friend bool operator==(const ClearAlarm&, const ClearAlarm&) = default;
 };
-// [alarms]-end
 
 /// What goes through the log.
 using Request = std::variant<Put, DeleteRange, Txn, Compact, LeaseGrant, LeaseRevoke,

@@ -16,7 +16,6 @@
 
 namespace raft::store {
 
-// [of-keys]
 struct RangeResponse {
   std::vector<Shared<KeyValue>> kvs = {};
   bool more = false;       ///< the limit has cut some off
@@ -50,7 +49,6 @@ struct TxnResponseOf {
   static auto parts(auto& self) { return std::tie(self.succeeded, self.responses); }
   friend bool operator==(const TxnResponseOf&, const TxnResponseOf&) = default;
 };
-// [of-keys]-end
 
 struct LeaseGrantResponse {
   LeaseId id = 0;

@@ -69,7 +69,6 @@ class SortedTable {
   static constexpr std::size_t max_depth = 16;
 
  public:
-  // [iterator]
   /// Valid until the table changes.
   class Iterator {
    public:
@@ -117,9 +116,7 @@ class SortedTable {
     std::array<std::uint8_t, max_depth> path_ = {};  // the child taken at each depth
     std::size_t at_ = 0;                             // the index in the leaf
   };
-  // [iterator]-end
 
-  // [read-all]
   Iterator begin() const {
     const auto never = [](const auto&) { return false; };
     return search(never, never);
@@ -142,9 +139,7 @@ class SortedTable {
     }
     return node->items;
   }
-  // [read-all]-end
 
-  // [look]
   /// The first item that is not before `place`.
   Iterator from(const Place& place) const {
     return search([&](const Child& child) { return child.last < place; },
@@ -170,9 +165,7 @@ class SortedTable {
     if (first == last) return;
     scan_node(*root_, 0, &first, last == end() ? nullptr : &last, direction, skip, visit);
   }
-  // [look]-end
 
-  // [change]
   /// Inserts the item after all that have the same place.
   void insert(Item item) {
     const auto passes = [&](const Child& child) { return !(place_of(item) < child.last); };
@@ -213,7 +206,6 @@ class SortedTable {
     if (--size_ == 0) root_.reset();
     return item;
   }
-  // [change]-end
 
   friend bool operator==(const SortedTable& a, const SortedTable& b) {
     return a.size_ == b.size_ && std::equal(a.begin(), a.end(), b.begin());
@@ -224,7 +216,6 @@ class SortedTable {
 
   static decltype(auto) place_of(const Item& item) { return std::invoke(order_of, item); }
 
-  // [insert]
   // Moves `item` into the table, after the children that it `passes` and the items that it
   // `follows`.
   template <class Passes, class Follows>
@@ -251,9 +242,7 @@ class SortedTable {
     node->items.insert(std::ranges::partition_point(node->items, follows), std::move(item));
     ++size_;
   }
-  // [insert]-end
 
-  // [descend]
   static const Item& last_item(const Node& node) {
     return node.is_leaf() ? node.items.back() : last_item(*node.children.back().node);
   }
@@ -317,9 +306,7 @@ class SortedTable {
     }
     return true;
   }
-  // [descend]-end
 
-  // [share]
   // Copies the node if another table shares it. Its parent must be unshared already.
   static Node& own(std::shared_ptr<Node>& node) {
     if (node.use_count() > 1) node = std::make_shared<Node>(*node);
@@ -335,9 +322,7 @@ class SortedTable {
     }
     return node->items[at.at_];
   }
-  // [share]-end
 
-  // [balance]
   static Summary summary_of(const Node& node) {
     Summary summary;
     for (const Item& item : node.items) summary.add(Summary::of(item));
@@ -403,7 +388,6 @@ class SortedTable {
     }
     return item;
   }
-  // [balance]-end
 
   std::shared_ptr<Node> root_;  // null if the table is empty
   std::size_t size_ = 0;

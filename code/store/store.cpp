@@ -17,7 +17,6 @@ namespace raft::store {
 Store::Store(Keyspace keys, Leases leases, std::vector<Alarm> alarms)
     : keys_(std::move(keys)), leases_(std::move(leases)), alarms_(std::move(alarms)) {}
 
-// [execute]
 std::string Store::apply(std::string_view command) {
   auto request = request_in(command);
   if (!request) return encoded(Answer(std::unexpected(Error::no_command)));
@@ -45,7 +44,6 @@ std::optional<Error> Store::refusal_of(const Request& request, std::size_t max_o
   if (alarmed(AlarmType::no_space) && space_for(request) > 0) return Error::no_space;
   return objection_to(request, max_operations);
 }
-// [execute]-end
 
 Answer Store::execute(const Request& request) { return execute(Request(request), {}); }
 
@@ -71,7 +69,6 @@ bool Store::response_would_exceed(const Request& request, std::uint64_t max_byte
   return store::response_would_exceed(request, keys_, max_bytes);
 }
 
-// [perform]
 template <class KeyRequest>
 Answer Store::perform(KeyRequest request, const ExecuteOptions& options) {
   Transaction transaction(keys_, leases_);
@@ -118,9 +115,7 @@ Answer Store::perform(const LeaseCheckpoint& request, const ExecuteOptions&) {
   for (const RemainingTime& one : request.remaining) leases_.set_remaining(one.id, one.ttl);
   return Response{};
 }
-// [perform]-end
 
-// [alarms]
 Answer Store::perform(const RaiseAlarm& request, const ExecuteOptions&) {
   if (request.alarm.type == AlarmType::none) return Response{.body = AlarmResponse{}};
   const auto place = std::ranges::lower_bound(alarms_, request.alarm);
@@ -132,7 +127,6 @@ Answer Store::perform(const ClearAlarm& request, const ExecuteOptions&) {
   const bool cleared = std::erase(alarms_, request.alarm) > 0;
   return Response{.body = cleared ? AlarmResponse{.alarms = {request.alarm}} : AlarmResponse{}};
 }
-// [alarms]-end
 
 // A step is short, so that requests do not wait long for it. It grows with the writes that arrive
 // meanwhile, or else large batches could add changes faster than the steps remove them.
@@ -155,7 +149,6 @@ bool Store::alarmed(AlarmType type) const {
   return std::ranges::find(alarms_, type, &Alarm::type) != alarms_.end();
 }
 
-// [read]
 std::string Store::get(std::string_view question) const {
   const auto asked = question_in(question);
   const bool reads =
@@ -185,14 +178,12 @@ Answer Store::read(const Question& question, std::uint64_t max_response_bytes,
       },
       question);
 }
-// [read]-end
 
 std::uint64_t Store::bytes() const {
   constexpr std::uint64_t numbers = 3 * 8;  // revision, compacted, chosen
   return numbers + keys_.bytes() + leases_.all().size() * sizeof(Lease);
 }
 
-// [hash]
 std::expected<StateHash, Error> Store::hash(Revision revision) const {
   if (const auto error = objection_to(revision, keys_)) return std::unexpected(*error);
   if (has_backlog()) return without_backlog().hash(revision);
@@ -208,6 +199,5 @@ std::expected<StateHash, Error> Store::hash(Revision revision) const {
   }
   return hash;
 }
-// [hash]-end
 
 }  // namespace raft::store

@@ -50,7 +50,6 @@
 
 namespace raft::store {
 
-// [hash]
 /// What two servers compare. The hashes are equal if the states are and both were compacted at the
 /// same revision.
 struct StateHash {
@@ -60,7 +59,6 @@ struct StateHash {
 
   friend bool operator==(const StateHash&, const StateHash&) = default;
 };
-// [hash]-end
 
 /// Bounds the work of Store::execute(). Except for `max_operations`, the resulting state does not
 /// depend on these options, so each server may choose its own.
@@ -105,7 +103,6 @@ class Store {
   /// Keys in the backlog still count, so the result may be too high for a request that blocks().
   bool response_would_exceed(const Request& request, std::uint64_t max_bytes) const;
 
-  // [backlog]
   /// Whether tidy() still has to write tombstones of a delete that exceeded `max_inline_deletes`.
   /// Until then, keys() and leases() still show its keys as existing and attached. The store's own
   /// functions give the same results as without a backlog, except for bytes(). To do so, hash(),
@@ -122,7 +119,6 @@ class Store {
   void finish_backlog() { backlog_.finish(keys_, leases_); }
   /// A copy whose backlog is finished.
   Store without_backlog() const;
-  // [backlog]-end
 
   /// After a compaction there is memory to give back, more than can be done while others wait. Each
   /// call gives back some of it, if there is any. No answer depends on it, so that each server can
@@ -162,7 +158,6 @@ class Store {
   }
 
  private:
-  // [inside]
   std::optional<Error> refusal_of(const Request& request, std::size_t max_operations) const;
   template <class KeyRequest>
   Answer perform(KeyRequest request, const ExecuteOptions& options);
@@ -178,7 +173,6 @@ class Store {
   DeleteBacklog backlog_;
   std::vector<Alarm> alarms_;
   std::size_t tidy_debt_ = 0;  // changes written while tidy() had work left
-  // [inside]-end
 };
 
 }  // namespace raft::store

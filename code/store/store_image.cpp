@@ -8,7 +8,6 @@
 namespace raft::store {
 namespace {
 
-// [head]
 struct Head {
   Revision revision = 0;
   Revision compacted = 0;
@@ -31,14 +30,12 @@ Head head_of(const Store& store) {
           .alarms = store.alarms(),
           .changes = store.keys().history().size()};
 }
-// [head]-end
 
 }  // namespace
 }  // namespace raft::store
 
 namespace raft {
 
-// [give]
 ImageOf<store::Store>::ImageOf(const store::Store& state) : history_(state.keys().history()) {
   if (state.has_backlog()) {
     *this = ImageOf(state.without_backlog());
@@ -64,7 +61,6 @@ void ImageOf<store::Store>::begin_more(std::uint64_t enough) {
   store::FieldWriter writer(begun_);
   for (; begun_.size() < enough && next_ != history_.end(); ++next_) writer.add(**next_);
 }
-// [give]-end
 
 void RestoringOf<store::Store>::add(std::string_view piece) {
   bytes_ += piece;
@@ -92,7 +88,6 @@ bool RestoringOf<store::Store>::take_head() {
   return true;
 }
 
-// [take-change]
 // False, if it is not there whole.
 bool RestoringOf<store::Store>::take_change(std::string_view& rest) {
   store::FieldReader reader(rest);
@@ -108,7 +103,6 @@ bool RestoringOf<store::Store>::take_change(std::string_view& rest) {
   leases_.move(kept->key, before ? (*before)->lease : 0, kept->lease);
   return true;
 }
-// [take-change]-end
 
 std::optional<store::Store> RestoringOf<store::Store>::finish() const {
   if (!has_head_ && bytes_.empty()) return store::Store{};

@@ -42,7 +42,6 @@ class ImageOf<store::Store> {
   std::uint64_t left_ = 0;  // of everything
 };
 
-// [restoring]
 /// Takes an image's bytes and makes a store of them again. A change is taken up as soon as it is
 /// there, so that little is left to do in the end.
 template <>
@@ -65,6 +64,5 @@ class RestoringOf<store::Store> {
   store::Leases leases_;
   std::vector<store::Alarm> alarms_;
 };
-// [restoring]-end
 
 }  // namespace raft

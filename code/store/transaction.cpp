@@ -17,7 +17,6 @@
 namespace raft::store {
 namespace {
 
-// [compared]
 std::strong_ordering compared(const KeyValue& kv, const Compare& with) {
   switch (with.target) {
     case CompareTarget::version:
@@ -49,7 +48,6 @@ bool is(std::strong_ordering order, CompareResult wanted) {
   ensure(false, "a result of the list");
   return false;
 }
-// [compared]-end
 
 // Raising a reference count misses the cache, so each is prefetched some keys ahead.
 std::vector<Shared<KeyValue>> existing_keys(const KeyRange& range, const Keyspace& keys) {
@@ -70,7 +68,6 @@ std::vector<Shared<KeyValue>> existing_keys(const KeyRange& range, const Keyspac
 
 }  // namespace
 
-// [conditions]
 bool Transaction::holds(const Compare& compare) const {
   bool any = false;
   bool all = true;
@@ -89,9 +86,7 @@ const std::vector<Operation>& Transaction::branch_of(const Txn& request) const {
       std::ranges::all_of(request.compare, [&](const Compare& one) { return holds(one); });
   return succeeds ? request.success : request.failure;
 }
-// [conditions]-end
 
-// [objections]
 std::optional<Error> Transaction::objection_to(const Range& request) const {
   return store::objection_to(request.revision, keys_);
 }
@@ -112,14 +107,12 @@ std::optional<Error> Transaction::objection_to(const Txn& request) const {
   }
   return std::nullopt;
 }
-// [objections]-end
 
 Response Transaction::answer(decltype(Response::body) body) {
   budget_.take(response_header_bytes);
   return {.revision = keys_.revision_in_transaction(), .body = std::move(body)};
 }
 
-// [defer]
 void Transaction::defer_deletes(DeleteBacklog& backlog, std::size_t max_inline) {
   backlog_ = &backlog;
   max_inline_ = max_inline;
@@ -145,7 +138,6 @@ bool Transaction::already_deleted(const KeyRange& range, Revision revision) {
   backlog_->finish(*changing_, *leases_);
   return false;
 }
-// [defer]-end
 
 Response Transaction::perform(const Range& request) {
   if (budget_.collecting() && already_deleted({request.key, request.range_end}, request.revision)) {
@@ -156,7 +148,6 @@ Response Transaction::perform(const Range& request) {
 
 Response Transaction::perform(const Put& request) { return perform(Put(request)); }
 
-// [write]
 Response Transaction::perform(Put&& request) {
   auto value = request.ignore_value ? std::nullopt : std::optional(std::move(request.value));
   const auto lease = request.ignore_lease ? std::nullopt : std::optional(request.lease);
@@ -189,7 +180,6 @@ Response Transaction::perform(const DeleteRange& request) {
   response.deleted = static_cast<std::int64_t>(there.size());
   return answer(std::move(response));
 }
-// [write]-end
 
 // Moves from the operations, unless they are const.
 template <class Operations>

@@ -53,8 +53,6 @@ std::vector<StreamId> Watches::without_duplicates(std::vector<StreamId> streams)
   return streams;
 }
 
-// [ask]
-// [create]
 void Watches::create(StreamId number, WatchCreate wanted, const Store& store) {
   Stream& stream = streams_[number];
   newest_ = store.revision();
@@ -79,7 +77,6 @@ void Watches::create(StreamId number, WatchCreate wanted, const Store& store) {
   add_to_index({number, id}, watch);
   if (behind) stream.enqueue(id, watch);
 }
-// [create]-end
 
 void Watches::cancel(StreamId number, WatchId id) {
   const auto stream = streams_.find(number);
@@ -88,7 +85,6 @@ void Watches::cancel(StreamId number, WatchId id) {
   stream->second.ready.push_back({.revision = newest_, .id = id, .canceled = true});
 }
 
-// [end]
 void Watches::refuse(StreamId stream, std::string_view reason, const Store& store) {
   newest_ = store.revision();
   streams_[stream].ready.push_back({.revision = store.revision(),
@@ -114,7 +110,6 @@ std::vector<StreamId> Watches::end_where(
   }
   return woken;
 }
-// [end]-end
 
 void Watches::request_progress(StreamId stream) { streams_[stream].progress_requested = true; }
 
@@ -136,7 +131,6 @@ void Watches::close(StreamId number) {
   awaiting_start_.erase(number);
   streams_.erase(stream);
 }
-// [ask]-end
 
 std::set<Watches::Name>& Watches::neighbours_of(const WatchCreate& wanted) {
   WatchIndex& index = range_of(wanted).one_key() ? of_one_key_ : of_ranges_;
@@ -178,7 +172,6 @@ Watches::Watch* Watches::Stream::watch_of(const Turn& turn) {
   return found != watches.end() && found->second.turn == turn.number ? &found->second : nullptr;
 }
 
-// [fall-behind]
 std::vector<StreamId> Watches::applied(const Store& store) {
   std::vector<StreamId> woken;
   const Revision first = seen_ + 1;
@@ -213,7 +206,6 @@ bool Watches::fall_behind(const Name& name, const KeyValue& change, std::vector<
   woken.push_back(name.first);
   return false;
 }
-// [fall-behind]-end
 
 // If `change` starts a delete of far more keys than there are watches, each watch searches those
 // keys, and `change` moves to the last of them.
@@ -241,7 +233,6 @@ void Watches::wake_for_progress(std::vector<StreamId>& woken) {
   });
 }
 
-// [wake-ranges]
 void Watches::wake_ranges(const KeyValue& change, std::vector<StreamId>& woken) {
   std::vector<std::pair<Name, std::set<Name>*>> candidates;
   // Finds the indexed prefixes of the key, longest first. Each step shortens `rest`.
@@ -260,9 +251,7 @@ void Watches::wake_ranges(const KeyValue& change, std::vector<StreamId>& woken) 
     if (fall_behind(name, change, woken)) names->erase(name);
   }
 }
-// [wake-ranges]-end
 
-// [skipped]
 // A snapshot has brought changes from `first` on that are not all known any more. Who was to be
 // told of them is behind, and will find out.
 std::vector<StreamId> Watches::skipped(Revision first) {
@@ -279,9 +268,7 @@ std::vector<StreamId> Watches::skipped(Revision first) {
   wake_for_progress(woken);
   return without_duplicates(std::move(woken));
 }
-// [skipped]-end
 
-// [next]
 std::optional<WatchResponse> Watches::next(StreamId number, const Store& store) {
   const auto found = streams_.find(number);
   if (found == streams_.end()) return std::nullopt;
@@ -311,7 +298,6 @@ std::optional<WatchResponse> Watches::next(StreamId number, const Store& store) 
   stream.progress_requested = false;
   return WatchResponse{.revision = seen_};
 }
-// [next]-end
 
 WatchResponse Watches::tell(WatchId id, Watch& watch, const Store& store) const {
   WatchResponse response{.revision = seen_, .id = id};
@@ -344,7 +330,6 @@ WatchResponse Watches::tell(WatchId id, Watch& watch, const Store& store) const 
   return response;
 }
 
-// [split]
 void Watches::split(WatchResponse whole, bool may_split, Stream& stream) {
   std::vector<Event> events = std::exchange(whole.events, {});
   stream.ready.push_back(whole);
@@ -364,9 +349,7 @@ void Watches::split(WatchResponse whole, bool may_split, Stream& stream) {
   stream.buffered += buffered;
   buffered_ += buffered;
 }
-// [split]-end
 
-// [progress]
 std::vector<StreamId> Watches::notify_progress() {
   std::vector<StreamId> woken;
   for (auto& [number, stream] : streams_) {
@@ -382,6 +365,5 @@ std::vector<StreamId> Watches::notify_progress() {
   }
   return woken;
 }
-// [progress]-end
 
 }  // namespace raft::store

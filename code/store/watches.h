@@ -36,7 +36,6 @@ using WatchId = std::int64_t;
 /// Stands for no watch, or for all of a stream.
 inline constexpr WatchId no_watch = -1;
 
-// [wish]
 /// The wish to watch. Unlike elsewhere, an empty key is the smallest key there is.
 struct WatchCreate {
   std::string key = {};
@@ -49,9 +48,7 @@ struct WatchCreate {
   bool fragment = false;         ///< a revision with much in it may be told in several responses
   WatchId id = 0;                ///< 0: the first from 0 on that was not used
 };
-// [wish]-end
 
-// [told]
 /// What a client is told.
 struct WatchResponse {
   /// The watch has been told all up to this revision; if created or canceled, that of the store.
@@ -68,7 +65,6 @@ struct WatchResponse {
 
   friend bool operator==(const WatchResponse&, const WatchResponse&) = default;
 };
-// [told]-end
 
 /// Limits the events that Watches::before_compaction() buffers, in bytes. Each limit can be
 /// exceeded by one response, because a revision is never split.
@@ -127,7 +123,6 @@ class Watches {
   std::size_t bytes(StreamId stream) const;
 
  private:
-  // [kept]
   struct Watch {
     WatchCreate wanted = {};
     Revision next = 0;       // from here on it was told nothing; if it is not behind, more may be
@@ -189,7 +184,6 @@ class Watches {
   // until it has caught up.
   WatchIndex of_one_key_;
   WatchIndex of_ranges_;  // by the prefix that all keys of the range share
-  // [kept]-end
 };
 
 }  // namespace raft::store
