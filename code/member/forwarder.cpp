@@ -5,7 +5,6 @@
 
 namespace raft::member {
 
-// [send]
 void Forwarder::send(PendingRequest& request) {
   const auto& leader_term = request.context.leader_term;
   if (leader_term && !(core_.raft.leads() && core_.raft.term() == *leader_term)) {
@@ -20,7 +19,6 @@ void Forwarder::send(PendingRequest& request) {
                      .term = core_.raft.term()};
   transmit(request);
 }
-// [send]-end
 
 void Forwarder::transmit(PendingRequest& request) {
   Attempt& attempt = request.attempt;

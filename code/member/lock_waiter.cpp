@@ -47,7 +47,6 @@ void LockWaiter::enqueue() {
           [this](const Header&, const store::Response&) { check(); });
 }
 
-// [check]
 // Keys ahead of ours can only go away. Once none is left, the lock is ours until our key goes.
 void LockWaiter::check() {
   const store::Txn both{
@@ -67,7 +66,6 @@ void LockWaiter::check() {
   };
   request(ReadRequest{both, /*serializable=*/true}, context, decide);
 }
-// [check]-end
 
 void LockWaiter::wait_for(const std::string& predecessor, store::Revision after) {
   const auto on_responses = [self = shared_from_this()](

@@ -186,7 +186,6 @@ void Member::tick() {
   parts.corruption.tick();
 }
 
-// [proceed]
 Outputs& Member::proceed(Time now) {
   Components& parts = *parts_;
   Core& core = parts.core;
@@ -218,7 +217,6 @@ Outputs& Member::proceed(Time now) {
   if (std::exchange(parts.ticked, false) || new_term) parts.forwarder.retry();
   return core.out;
 }
-// [proceed]-end
 
 void Member::Components::apply(Ready& ready) {
   if (ready.snapshot_installed) forwarder.snapshot_installed();

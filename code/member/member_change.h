@@ -23,7 +23,6 @@
 
 namespace raft::member {
 
-// [changes]
 struct MemberChange {
   enum class Kind : std::uint8_t {
     add,      ///< `member` is new: its id, its addresses, whether it stays a learner
@@ -52,7 +51,6 @@ bool is_made(const MemberChange& change, const Configuration& now);
 /// The first learner that is to have a vote and is ready for it gets it; none, if there is none.
 std::optional<Reconfigure> next_vote(const Configuration& now,
                                      const std::function<bool(ServerId)>& ready);
-// [changes]-end
 
 using coordination::was_removed;
 

@@ -34,7 +34,6 @@ struct Job {
   std::move_only_function<void()> finish = {};
 };
 
-// [outputs]
 /// The driver removes what it has handled.
 struct Outputs {
   storage::DiskOperations disk = {};        ///< to be performed in order
@@ -44,6 +43,5 @@ struct Outputs {
   std::vector<LogEvent> log = {};
   bool peers_changed = false;  ///< Member::book() or urls_of() has; the driver resets this
 };
-// [outputs]-end
 
 }  // namespace raft::member

@@ -123,11 +123,9 @@ struct InspectRequest {
   std::string name = {};      ///< for `root_or_user` and `root_or_role`
 };
 
-// [request]
 using Request = std::variant<WriteRequest, ReadRequest, AuthRequest, LoginRequest, KeepAliveRequest,
                              TimeToLiveRequest, MemberChangeRequest, MoveLeaderRequest,
                              CreateWatchRequest, HashRequest, BackupRequest, InspectRequest>;
-// [request]-end
 
 struct LeaseStatus {
   std::int64_t ttl = 0;          ///< in seconds, rounded down
@@ -148,14 +146,12 @@ struct Header {
   std::uint64_t raft_term = 0;
 };
 
-// [response]
 /// After `timeout`, `canceled` or `stopped`, a write may have been applied, or may still be. After
 /// `response_too_large` it may have been applied. Any other error means that it had no effect.
 struct Response {
   Header header = {};
   std::expected<Result, store::Error> result = {};
 };
-// [response]-end
 
 /// Called exactly once, from Member::deliver(). It may call the member, and must not block.
 using Callback = std::move_only_function<void(Response)>;

@@ -80,7 +80,6 @@ RequestPath::RequestPath(Core& core, const Handlers& handlers)
   if (starts_behind_) to_.barrier.wait(std::numeric_limits<std::uint64_t>::max(), [] {});
 }
 
-// [submit]
 RequestId RequestPath::submit(Request request, RequestContext context, Callback callback) {
   PendingRequest& added =
       to_.pending.add(std::move(request), std::move(context), std::move(callback));
@@ -115,7 +114,6 @@ void RequestPath::advance(PendingRequest& request) {
   if (token != nullptr && core_.users().enabled()) to_.tokens.used(token->hash);
   std::visit([&](auto& typed) { serve(request, typed); }, request.request);
 }
-// [submit]-end
 
 bool RequestPath::must_catch_up(const Request& request) const {
   // A restart takes the state back to the last snapshot, and a new member starts with no users.

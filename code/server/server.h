@@ -274,7 +274,6 @@ void Server<NodeType, Machine, Onlooker>::piece_read(
   read_.push_back(std::move(message));
 }
 
-// [step-ended]
 template <class NodeType, StateMachine Machine, class Onlooker>
 void Server<NodeType, Machine, Onlooker>::step_ended() {
   Due due{.apply = effects_.apply};
@@ -292,9 +291,7 @@ void Server<NodeType, Machine, Onlooker>::step_ended() {
   if (due.messages.empty() && due.replies.empty() && !due.install && !due.apply.needed()) return;
   due_.push_back(std::move(due));
 }
-// [step-ended]-end
 
-// [ahead]
 // A leader's AppendEntries and the messages of a read depend only on the sender's term being saved.
 template <class NodeType, StateMachine Machine, class Onlooker>
 void Server<NodeType, Machine, Onlooker>::send_ahead(Due& due) requires WritesInParallel<NodeType> {
@@ -314,7 +311,6 @@ void Server<NodeType, Machine, Onlooker>::tell_written() requires WritesInParall
   if (!node_.leads()) return;
   if (const auto last = durable_.take_news()) handle(Written{*last});
 }
-// [ahead]-end
 
 // An entry that is committed and on this disk need not wait for the sync of later entries.
 template <class NodeType, StateMachine Machine, class Onlooker>
@@ -337,7 +333,6 @@ void Server<NodeType, Machine, Onlooker>::install_when_due(Due& due) requires Co
 
 // ---- what goes out
 
-// [proceed]
 template <class NodeType, StateMachine Machine, class Onlooker>
 void Server<NodeType, Machine, Onlooker>::proceed(Outputs& out) {
   if (stopped()) return;
@@ -364,7 +359,6 @@ void Server<NodeType, Machine, Onlooker>::proceed(Outputs& out) {
   if constexpr (requires { machine_.tidy(); }) machine_.tidy();
   if constexpr (Compacts<NodeType>) make_snapshot_if_due();
 }
-// [proceed]-end
 
 template <class NodeType, StateMachine Machine, class Onlooker>
 void Server<NodeType, Machine, Onlooker>::carry_out(Due due, Outputs& out) {

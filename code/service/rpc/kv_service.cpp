@@ -150,7 +150,6 @@ class KvService final : public RawKvService {
  private:
   using Bytes = grpc::ByteBuffer;
 
-  // [put]
   Unary* Put(CallContext* context, const Bytes* bytes, Bytes* response) override {
     etcdserverpb::PutRequest request;
     if (Unary* const rejected = admit(*context, *bytes, request)) return rejected;
@@ -171,7 +170,6 @@ class KvService final : public RawKvService {
     backend_.runtime().submit(std::move(request), backend_.context_of(call), respond);
     return reactor;
   }
-  // [put]-end
 
   Unary* Range(CallContext* context, const Bytes* bytes, Bytes* response) override {
     etcdserverpb::RangeRequest request;
