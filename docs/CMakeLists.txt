@@ -19,24 +19,55 @@ add_custom_command(
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   COMMENT "Reading the headers' documentation"
   VERBATIM)
+
+# The pages only refer to the playground and the editor, so Sphinx need not wait for WebAssembly.
+set(LIVE_OPTIONS -D playground=$<TARGET_EXISTS:playground>
+  -D own_raft_editor=$<TARGET_EXISTS:own-raft-editor>)
+
+# Adds the files of the playground and the editor to the pages in HTML, and checks every link.
+function(complete_html target html playground_target playground)
+  if(TARGET ${playground_target})
+    add_dependencies(${target} ${playground_target})
+    add_custom_command(TARGET ${target} POST_BUILD
+      COMMAND ${CMAKE_COMMAND} -E make_directory ${html}/_static/playground
+      COMMAND ${CMAKE_COMMAND} -E copy playground.html embed/raft-playground.js
+              embed/raft-playground.css split/raft-module.js split/raft-props.js
+              ${html}/_static/playground
+      WORKING_DIRECTORY ${playground}
+      VERBATIM)
+  else()
+    add_custom_command(TARGET ${target} POST_BUILD
+      COMMAND ${CMAKE_COMMAND} -E echo "The playground is not built, so the book shows recorded runs."
+      VERBATIM)
+  endif()
+  if(TARGET own-raft-editor)
+    add_dependencies(${target} own-raft-editor)
+    add_custom_command(TARGET ${target} POST_BUILD
+      COMMAND ${CMAKE_COMMAND} -E copy_directory ${CMAKE_BINARY_DIR}/own-raft-editor
+              ${html}/_static/own-raft
+      VERBATIM)
+  endif()
+  add_custom_command(TARGET ${target} POST_BUILD
+    COMMAND /usr/bin/python3 tests/house/links.py ${html}
+    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+    VERBATIM)
+endfunction()
+
 # No -j: parallel Sphinx copies its environment between processes, and each has its own caches.
-add_custom_target(book
+add_custom_target(book-text
   COMMAND ${CMAKE_COMMAND} -E env RAFT_BUILD=${CMAKE_BINARY_DIR}
-          sh docs/run-sphinx.sh ${SPHINX} ${BOOK}/doctrees -b html . ${BOOK}/html
-  COMMAND /usr/bin/python3 tests/house/links.py ${BOOK}/html
+          sh docs/run-sphinx.sh ${SPHINX} ${BOOK}/doctrees -b html ${LIVE_OPTIONS} . ${BOOK}/html
   DEPENDS ${BOOK}/doxygen/xml/index.xml
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   COMMENT "Making the book"
   VERBATIM)
-if(TARGET raft-program)
-  add_dependencies(book raft-program) # the scenarios in it are run while it is made
-endif()
-if(TARGET playground)
-  add_dependencies(book playground)
-endif()
-if(TARGET own-raft-editor)
-  add_dependencies(book own-raft-editor)
-endif()
+add_dependencies(book-text raft-record) # the scenarios in it are run while it is made
+# `book` does everything. `book-live` is the second half alone, for running after `book-text`.
+foreach(target book book-live)
+  add_custom_target(${target})
+  complete_html(${target} ${BOOK}/html playground ${CMAKE_BINARY_DIR}/playground)
+endforeach()
+add_dependencies(book book-text)
 
 # The same as an e-book: `cmake --build --preset release --target book-epub`.
 add_custom_target(book-epub
@@ -57,11 +88,8 @@ add_custom_target(book-single
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   COMMENT "Making the book as one page"
   VERBATIM)
-foreach(bound book-epub book-single)
-  if(TARGET raft-program)
-    add_dependencies(${bound} raft-program)
-  endif()
-endforeach()
+add_dependencies(book-epub raft-record)
+add_dependencies(book-single raft-record)
 add_custom_target(book-pdf
   COMMAND /usr/bin/python3 -B docs/_publish/print_pdf.py ${BOOK}/single docs/epub.html
           ${BOOK}/book.pdf
@@ -78,16 +106,14 @@ if(TARGET playground-published)
     COMMAND ${CMAKE_COMMAND} -E rm -rf ${BOOK}/site-html
     COMMAND ${CMAKE_COMMAND} -E env --unset=RAFT_BOOK_ADDRESS RAFT_BUILD=${CMAKE_BINARY_DIR}
             sh docs/run-sphinx.sh ${SPHINX} ${BOOK}/site-doctrees -b html
-            -D playground=${CMAKE_BINARY_DIR}/site-playground . ${BOOK}/site-html
-    COMMAND /usr/bin/python3 tests/house/links.py ${BOOK}/site-html
+            ${LIVE_OPTIONS} . ${BOOK}/site-html
     DEPENDS ${BOOK}/doxygen/xml/index.xml
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
     COMMENT "Making the site's HTML"
     VERBATIM)
-  add_dependencies(book-site-html raft-program playground-published)
-  if(TARGET own-raft-editor)
-    add_dependencies(book-site-html own-raft-editor)
-  endif()
+  add_dependencies(book-site-html raft-record)
+  complete_html(book-site-html ${BOOK}/site-html playground-published
+    ${CMAKE_BINARY_DIR}/site-playground)
   add_custom_target(book-site
     COMMAND /usr/bin/python3 -B docs/_publish/assemble_site.py ${BOOK} ${CMAKE_BINARY_DIR}/site
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}

@@ -51,11 +51,8 @@ breathe_projects = {folder: str(BOOK / "reference" / folder)
 breathe_domain_by_extension = {"h": "cpp"}
 breathe_show_include = False
 
-raft_program = str(BUILD / "bin/raft")
+raft_program = str(BUILD / "bin/raft-record")
 scenario_cache = str(BOOK / "runs")
-playground = str(BUILD / "playground") if (BUILD / "playground/playground.html").exists() else ""
-EDITOR = BUILD / "own-raft-editor"
-own_raft_editor = str(EDITOR) if (EDITOR / "raft-grader.js").exists() else ""
 
 html_theme = "furo"
 html_title = project

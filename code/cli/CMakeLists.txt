@@ -19,6 +19,11 @@ add_executable(raft-demo first_demo/main.cpp)
 target_link_libraries(raft-demo PRIVATE raft-stage raft-linearizability raft-nodes raft-text
   raft-plain-host raft-console raft-server raft-player fmt::fmt)
 
+# The book and the playground record their figures with raft-record, and so need no more than this.
+add_executable(raft-record record/main.cpp files/installation.cpp files/scenario_files.cpp)
+target_link_libraries(raft-record PRIVATE raft-stage raft-linearizability raft-nodes raft-scenario
+  raft-text raft-plain-host raft-console raft-server raft-player fmt::fmt)
+
 file(GLOB CLI_SOURCES CONFIGURE_DEPENDS console/*.cpp files/*.cpp processes/*.cpp)
 list(REMOVE_ITEM CLI_SOURCES ${DEMO_CONSOLE})
 add_library(raft-cli STATIC ${CLI_SOURCES} $<TARGET_OBJECTS:raft-console>)
@@ -38,7 +43,7 @@ set_target_properties(raft-program PROPERTIES OUTPUT_NAME raft)
 set_target_properties(raft-program PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
 set_source_files_properties(${COMMAND_SOURCES} PROPERTIES UNITY_GROUP commands)
 set_source_files_properties(${DEMO_SOURCES} PROPERTIES UNITY_GROUP demos)
-optimise(-O1 raft-console raft-demo raft-cli raft-program)
+optimise(-O1 raft-console raft-demo raft-record raft-cli raft-program)
 install(TARGETS raft-program RUNTIME COMPONENT program)
 
 # The simulation of whole members is a program of its own, so that `raft` need not wait for it.

@@ -69,11 +69,11 @@ function(playground_page directory publish) # makes DIRECTORY/playground.html an
   add_custom_command(
     OUTPUT ${directory}/playground.html
     COMMAND /usr/bin/python3 assemble.py --root ${PROJECT_SOURCE_DIR} --module ${module}
-      --bundle ${bundle} --raft $<TARGET_FILE:raft-program> --output ${directory}
+      --bundle ${bundle} --raft $<TARGET_FILE:raft-record> --output ${directory}
       $<$<BOOL:${publish}>:--publish>
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
     DEPENDS ${module} ${bundle}/page.js ${bundle}/page.css assemble.py page.html embeds.html
-      presets.json acting.json plain_acting.json ${MODULE_SOURCES} ${SCENARIOS} raft-program
+      presets.json acting.json plain_acting.json ${MODULE_SOURCES} ${SCENARIOS} raft-record
       ${PROJECT_SOURCE_DIR}/docs/_ext/regions.py ${PROJECT_SOURCE_DIR}/docs/_ext/plain_acting.py
       ${PROJECT_SOURCE_DIR}/docs/_ext/plain_source.py
       ${PROJECT_SOURCE_DIR}/docs/_ext/plain_declarations.py

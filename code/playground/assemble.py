@@ -108,7 +108,7 @@ def recorded(raft, root, file):
         forms = []
         for name in ("run.svg", "run.txt"):
             out = Path(folder) / name
-            subprocess.run([raft, "run", f"diagrams/{file}", "--quiet", "--trace", str(out)],
+            subprocess.run([raft, "run", f"diagrams/{file}", "--trace", str(out)],
                            cwd=root, check=True, capture_output=True)
             forms.append(out.read_text(encoding="utf-8"))
     return forms

@@ -2,7 +2,6 @@
 (code/figure/acting.js). The pieces are those that the playground shows: acting.json names them."""
 
 import json
-import re
 import subprocess
 import sys
 from functools import cache
@@ -48,10 +47,8 @@ def marked(lines, names):
 
 
 @cache
-def parts_of_nodes(program):
-    said = subprocess.run([program, "nodes"], capture_output=True, encoding="utf-8", check=True)
-    return {node: re.findall(r"\w+", parts) for node, parts
-            in re.findall(r"^(\S+)\n  parts(.*?)^  rules", said.stdout, re.MULTILINE | re.DOTALL)}
+def parts_of_node(program, node):
+    return subprocess.check_output([program, "parts", node], encoding="utf-8").split()
 
 
 def parts_in(trace, program):
@@ -59,5 +56,5 @@ def parts_in(trace, program):
     header = json.loads(trace.partition("\n")[0])
     if header["node"].startswith("plain-"):
         return []
-    return [part for part in parts_of_nodes(program)[header["node"]]
+    return [part for part in parts_of_node(program, header["node"])
             if part not in header.get("without", ())]

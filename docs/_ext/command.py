@@ -1,5 +1,5 @@
-"""The command directive: a command and what it prints. The command is run while the book is made,
-and what it prints must be what stands here.
+"""The command directive: a command and what it prints. The test house.commands_in_the_book runs
+the command and compares the output, so that building the book does not have to.
 
     ```{command} raft run diagrams/02-election/first-leader.raft --quiet
     ok      diagrams/02-election/first-leader.raft  ...
@@ -19,7 +19,7 @@ To run a program with a line deleted, start the command with sed and pipe the so
 
     /usr/bin/python3 docs/_ext/command.py --raft build/bin/raft chapters docs
 
-checks every such block without making the book, and with --update writes what was printed.
+checks every such block, and with --update writes what was printed.
 """
 
 import argparse
@@ -157,13 +157,11 @@ def setup(app):
         option_spec = {"exit": directives.nonnegative_int}
 
         def run(self):
-            program = Path(self.config.raft_program)
-            self.env.note_dependency(str(program))
             command = self.arguments[0]
-            try:
-                check(command, self.options.get("exit", 0), list(self.content), program)
-            except Differs as difference:
-                raise self.error(f"command {command}: {difference}")
+            page = Path(self.env.doc2path(self.env.docname)).read_text(encoding="utf-8")
+            if command not in (block["command"] for block in BLOCK.finditer(page)):
+                raise self.error(f"command {command}: the test would not find this block; start "
+                                 "it in column 1 with three backticks")
             text = "\n".join([f"$ {command}", *self.content])
             return [nodes.literal_block(text, text, language="console", classes=["command"])]
 

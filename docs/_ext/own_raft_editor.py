@@ -4,7 +4,6 @@ exercises/own-raft/browser has its source. Where it cannot run, a sentence takes
 """
 
 import json
-import shutil
 import sys
 from html import escape
 from pathlib import Path
@@ -53,16 +52,9 @@ def on_page(app: Sphinx, _name: str, _template: str, _context: object,
         app.add_js_file(f"{FOLDER}/raft-editor.js", loading_method="defer")
 
 
-def on_finished(app: Sphinx, problem: Exception | None) -> None:
-    if not problem and app.builder.name == "html" and app.config.own_raft_editor:
-        shutil.copytree(app.config.own_raft_editor, Path(app.outdir, "_static", FOLDER),
-                        dirs_exist_ok=True)
-
-
 def setup(app: Sphinx) -> dict[str, bool]:
-    # The output of exercises/own-raft/browser/assemble.py, or "" where it is not built.
-    app.add_config_value("own_raft_editor", "", "env")
+    # Whether docs/CMakeLists.txt adds the editor's files to the finished pages.
+    app.add_config_value("own_raft_editor", False, "env")
     app.add_directive("own-raft-editor", OwnRaftEditor)
     app.connect("html-page-context", on_page)
-    app.connect("build-finished", on_finished)
     return {"parallel_read_safe": True, "parallel_write_safe": True}

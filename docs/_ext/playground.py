@@ -15,7 +15,6 @@ The role {full-playground}`text` links to the stand-alone playground page. In a 
 such page, it is plain text.
 """
 
-import shutil
 from pathlib import Path
 
 from docutils import nodes
@@ -24,9 +23,6 @@ from sphinx.util.docutils import SphinxDirective, SphinxRole
 from made_into import builder
 from recorded import Recorded, RunFailed
 from scenario import filled, html
-
-SHARED = ("playground.html", "embed/raft-playground.js", "embed/raft-playground.css",
-          "split/raft-module.js", "split/raft-props.js")
 
 
 def layout_of(argument):
@@ -86,22 +82,9 @@ def apology(config):
                  "the missing packages, and then <code>./learn book</code>.</p>")]
 
 
-def on_finished(app, problem):
-    if problem or app.builder.name != "html":
-        return
-    if not app.config.playground:
-        print("The playground is not built, so the book shows recorded runs instead.")
-        return
-    made, out = Path(app.config.playground), Path(app.outdir) / "_static/playground"
-    out.mkdir(parents=True, exist_ok=True)
-    for file in (made / name for name in SHARED):
-        shutil.copyfile(file, out / file.name)
-
-
 def setup(app):
-    # The folder that holds playground.html and embed/, or "" where it is not built.
-    app.add_config_value("playground", "", "env")
+    # Whether docs/CMakeLists.txt adds the playground's files to the finished pages.
+    app.add_config_value("playground", False, "env")
     app.add_directive("playground", Playground)
     app.add_role("full-playground", FullPlayground())
-    app.connect("build-finished", on_finished)
     return {"parallel_read_safe": True, "parallel_write_safe": True}

@@ -134,7 +134,7 @@ def on_page(app, pagename, templatename, context, doctree):
 
 
 def setup(app):
-    app.add_config_value("raft_program", "build/bin/raft", "env")
+    app.add_config_value("raft_program", "build/bin/raft-record", "env")
     app.add_config_value("scenario_cache", "build/book/runs", "env")
     app.add_directive("scenario", Scenario)
     app.connect("html-page-context", on_page)

@@ -63,6 +63,7 @@ command = ["touch", "unbuilt-ran"]
 
 [failing]
 description = "always fails"
+rotation = 2
 command = ["false"]
 
 [pages]
@@ -321,6 +322,19 @@ class SmallHouse(unittest.TestCase):
         self.learn("book")
         self.assertRegex(self.calls(), r"(?s)apt-get install [^\n]* wasi-libc .*--target book")
 
+    def test_the_book_opens_before_webassembly_is_compiled(self):
+        self.script(self.root / "tools/xdg-open", "exit 0")
+        with mock.patch.dict(os.environ, DISPLAY=":0"):
+            said = self.learn("book", "--open").stdout
+        self.assertRegex(said, "(?s)building the book.*Opening it.*reload.*building the live")
+        self.assertRegex(self.learn().stdout, "(?s)The book is at.*building the live.*Done")
+        self.assertEqual(re.findall("--target (book.*)", self.calls()),
+                         ["book-text", "book-live"] * 2)
+
+    def test_the_first_run_does_not_build_the_raft_program(self):
+        self.assertEqual(self.learn().returncode, 0)
+        self.assertNotIn("raft-program", self.calls())
+
     def test_doctor_says_what_is_missing_and_the_one_command(self):
         self.assertEqual(self.learn("doctor").returncode, 0)
         (self.root / "bare").touch()
@@ -484,8 +498,18 @@ class SmallHouse(unittest.TestCase):
                                     ("false", "2 passed, 1 failed, 0 skipped", 1),
                                     ("true", "3 passed, 0 failed, 0 skipped", 0)):
             table.write_text(AREAS.replace("echo 'skipped: no disk'", script), encoding="utf-8")
-            done = self.learn(typed=".ci/run")
+            done = self.learn("1", typed=".ci/run")
             self.assertEqual((done.stdout.splitlines()[-1], done.returncode), (total, code))
+
+    def test_the_commit_chooses_the_group_that_ci_runs(self):
+        shutil.copytree(LEARN.parent / ".ci", self.root / ".ci")
+        for commit, total in (("a0", "2 passed, 0 failed"), ("a1", "2 passed, 1 failed")):
+            self.script(self.root / "tools/git", f"echo {commit}")
+            self.assertIn(total, self.learn(typed=".ci/run").stdout.splitlines()[-1])
+        self.script(self.root / "tools/git", "exit 128")
+        done = self.learn(typed=".ci/run")
+        self.assertEqual(done.returncode, 2)
+        self.assertIn(".ci/run 1", done.stderr)
 
     def coverage_scripts(self, run):
         self.script(self.root / "tests/coverage/run.py", run)
