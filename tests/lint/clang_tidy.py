@@ -19,6 +19,7 @@ from commands import LintError, failure, run
 
 CONFIG = Path(__file__).resolve().parents[2] / ".clang-tidy"
 DIAGNOSTIC = re.compile(r"^(?=\S.*:\d+:\d+: (?:warning|error): )", re.MULTILINE)
+ENTRY_POINT = re.compile(rb"int (main|LLVMFuzzerTestOneInput)\(")
 COMPILE_ERROR = "[clang-diagnostic-error]"
 # With its default limit of 225,000 nodes per function, the analyzer takes minutes on one test file.
 ANALYZER_LIMIT = ("-Xclang", "-analyzer-config", "-Xclang", "max-nodes=10000")
@@ -102,7 +103,7 @@ def jobs(root: Path, names: Sequence[str], _: Path) -> list[Callable[[], str]]:
     sources = Counter(file.parent for file in checked if file.suffix == ".cpp")
     for file, flags in checked.items():
         folder = file.parent if sources[file.parent] >= MIN_SOURCES_PER_FOLDER else None
-        alone = file.suffix == ".c" or b"int main(" in file.read_bytes()
+        alone = file.suffix == ".c" or ENTRY_POINT.search(file.read_bytes())
         include_path = tuple(flag for flag in flags if flag.startswith("-I"))
         key = file if alone else (include_path, folder, is_forwarding_header(file))
         units.setdefault(key, []).append(file)
