@@ -7,3 +7,7 @@ add_test(NAME cli.campaign
   COMMAND ${PYTHON3} ${CMAKE_CURRENT_SOURCE_DIR}/campaign_test.py $<TARGET_FILE:raft-program>)
 add_test(NAME cli.check
   COMMAND ${PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/check_test.py $<TARGET_FILE:raft-program>)
+
+# Quick runs of the commands that no scenario and no command in the book reaches.
+add_test(NAME smoke.campaign COMMAND raft-program campaign --seeds 20)
+add_test(NAME smoke.matrix COMMAND raft-program matrix WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})

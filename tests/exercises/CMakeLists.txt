@@ -35,10 +35,10 @@ foreach(fact ${facts})
   if(NOT EXISTS ${folder}/test.cpp)
     exercise_test(${test} proof.py ${number})
   elseif(RAFT_PROVES_EXERCISES_IN_CPP)
-    exercise_test(${test} proof.py ${number} --solution)
+    exercise_test(${test}-solution proof.py ${number} --solution)
     exercise_test(${test}-starter proof.py ${number} --starter)
     # The tutor calls the build, and two builds must not run in one folder at a time.
-    set_tests_properties(exercises.${test} exercises.${test}-starter
+    set_tests_properties(exercises.${test}-solution exercises.${test}-starter
       PROPERTIES RESOURCE_LOCK build-folder)
   endif()
 endforeach()

@@ -2,7 +2,8 @@
 """The part of `./learn test` that reads tiers.toml. Run it from the root of the repository.
 
     run_tests.py areas                 list the areas with their descriptions
-    run_tests.py ci-areas              print the areas that CI runs after the default one
+    run_tests.py ci-group [GROUP]      print the rotation's group: this one, or the commit's
+    run_tests.py ci-areas GROUP        print the areas that CI then runs after the default one
     run_tests.py needs AREA...         print what must be installed for these areas
     run_tests.py plan AREA...          forget their old results, and print their steps
     run_tests.py run STEP              run one step and store its results
@@ -18,6 +19,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 import results
+import rotation
 from results import Outcome, Result
 from steps import Step, steps_of
 from tiers import Table, UsageError
@@ -68,8 +70,10 @@ def main(arguments: Sequence[str]) -> bool:
     match arguments:
         case ["areas"]:
             print(table.listing())
-        case ["ci-areas"]:
-            print(*(area.name for area in table.areas.values() if area.ci))
+        case ["ci-group", *group] if len(group) < 2:
+            print(rotation.chosen_group(table, group[0] if group else None))
+        case ["ci-areas", number]:
+            print(*rotation.ci_areas(table, rotation.chosen_group(table, number)))
         case ["needs", *words]:
             print(*sorted({need for area in table.select(words) for need in area.needs}))
         case ["plan", *words]:

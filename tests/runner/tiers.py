@@ -27,6 +27,7 @@ class Area:
     name: str
     description: str
     ci: bool = False
+    rotation: int = 0
     includes: Sequence[str] = ()
     needs: Sequence[str] = ()
     preset: str = "release"
@@ -71,7 +72,7 @@ class Table:
 
     def listing(self) -> str:
         width = max(map(len, self.areas))
-        return "\n".join(f"    {area.name:{width}}  {area.description}{' (CI)' if area.ci else ''}"
+        return "\n".join(f"    {area.name:{width}}  {area.description}"
                          for area in self.areas.values())
 
     def select(self, words: Sequence[str]) -> list[Area]:

@@ -1,11 +1,14 @@
 #!/usr/bin/python3
 """Selection of areas, tests and targets, and the consistency of the real tiers.toml."""
 
+import hashlib
 import re
 import tempfile
 import unittest
+from collections import Counter
 from pathlib import Path
 
+import rotation
 from tiers import Area, Table, UsageError
 
 HERE = Path(__file__).resolve().parent
@@ -66,6 +69,21 @@ class Selection(unittest.TestCase):
                 Table.load(file)
 
 
+class Rotation(unittest.TestCase):
+    table = Table([Area("default", ""), Area("lint", "", ci=True), Area("disk", "", rotation=1),
+                   Area("asan", "", rotation=2), Area("wal", "", rotation=1)])
+
+    def test_a_group_runs_beside_the_areas_of_every_commit(self) -> None:
+        self.assertEqual(rotation.ci_areas(self.table, 1), ["lint", "disk", "wal"])
+        self.assertEqual(rotation.ci_areas(self.table, 2), ["lint", "asan"])
+
+    def test_an_unknown_group_is_rejected(self) -> None:
+        self.assertEqual(rotation.chosen_group(self.table, "2"), 2)
+        for word in ("0", "3", "asan", ""):
+            with self.assertRaisesRegex(UsageError, "from 1 to 2"):
+                rotation.chosen_group(self.table, word)
+
+
 class RealTable(unittest.TestCase):
     table = Table.load(HERE / "tiers.toml")
 
@@ -75,6 +93,14 @@ class RealTable(unittest.TestCase):
         known = " ".join(re.findall(r"^ +([a-z |-]+)\)", function, re.MULTILINE)).split()
         for area in self.table.select(["--all"]):
             self.assertLessEqual(set(area.needs), set(known), area.name)
+
+    def test_ci_runs_every_area_for_at_least_one_commit_in_six(self) -> None:
+        runs: Counter[str] = Counter()
+        for number in range(3000):
+            commit = hashlib.sha1(str(number).encode()).hexdigest()
+            names = rotation.ci_areas(self.table, rotation.group_of_commit(self.table, commit))
+            runs.update(area.name for area in self.table.select(["default", *names]))
+        self.assertEqual([name for name in self.table.areas if runs[name] < 450], [])
 
     def test_every_area_checks_something(self) -> None:
         for area in self.table.areas.values():

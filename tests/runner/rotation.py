@@ -1,0 +1,37 @@
+"""Which areas CI runs for a commit. See `ci` and `rotation` in tiers.toml."""
+
+import subprocess
+
+from tiers import Table, UsageError
+
+
+def last_group(table: Table) -> int:
+    return max(area.rotation for area in table.areas.values())
+
+
+def group_of_commit(table: Table, commit: str) -> int:
+    """Uses the hash, because a shallow clone cannot count the commits before it."""
+    return int(commit, 16) % max(last_group(table), 1) + 1
+
+
+def current_commit() -> str:
+    try:
+        return subprocess.check_output(["git", "rev-parse", "HEAD"], encoding="utf-8",
+                                       stderr=subprocess.DEVNULL).strip()
+    except (OSError, subprocess.CalledProcessError) as error:
+        raise UsageError("Git cannot name the current commit, which chooses the rotation's group. "
+                         "Pass a group, as in .ci/run 1") from error
+
+
+def chosen_group(table: Table, argument: str | None) -> int:
+    if argument is None:
+        return group_of_commit(table, current_commit())
+    if argument not in map(str, range(1, last_group(table) + 1)):
+        raise UsageError(f"The rotation has no group '{argument}'. Pass a number from 1 to "
+                         f"{last_group(table)}, or nothing for the current commit's group.")
+    return int(argument)
+
+
+def ci_areas(table: Table, group: int) -> list[str]:
+    """The areas that CI runs after the default one."""
+    return [area.name for area in table.areas.values() if area.ci or area.rotation == group]
