@@ -20,7 +20,8 @@ target_link_libraries(raft-demo PRIVATE raft-stage raft-linearizability raft-nod
   raft-plain-host raft-console raft-server raft-player fmt::fmt)
 
 # The book and the playground record their figures with raft-record, and so need no more than this.
-add_executable(raft-record record/main.cpp files/installation.cpp files/scenario_files.cpp)
+add_executable(raft-record record/main.cpp files/installation.cpp files/scenario_files.cpp
+  ../tutor/answer_sheet.cpp ../tutor/questions.cpp ../tutor/words.cpp)
 target_link_libraries(raft-record PRIVATE raft-stage raft-linearizability raft-nodes raft-scenario
   raft-text raft-plain-host raft-console raft-server raft-player fmt::fmt)
 

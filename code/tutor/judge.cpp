@@ -112,16 +112,4 @@ std::string judged(std::string_view request) {
   return dumped(answer);
 }
 
-std::string questions(std::string_view sheet) {
-  Json list = Json::array();
-  for (const Question& question : questions_of(sheet)) {
-    Json choices = Json::array();
-    for (const Choice& choice : question.choices) {
-      choices.push_back({{"answer", choice.answer()}, {"text", choice.text}});
-    }
-    list.push_back({{"text", question.text}, {"notes", question.notes}, {"choices", choices}});
-  }
-  return dumped(list);
-}
-
 }  // namespace raft::tutor

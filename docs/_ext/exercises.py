@@ -88,7 +88,8 @@ class Help(SphinxDirective):
         has_desk = exercise.is_judged_anywhere and is_live(builder(), self.config)
         if has_desk:
             self.env.note_dependency(self.config.raft_program)
-            box += raw(desk(exercise, "../" * self.env.docname.count("/")))
+            box += raw(desk(exercise, "../" * self.env.docname.count("/"),
+                            self.config.raft_program))
         box += self.parsed(in_terminal(exercise))
         if exercise.kind in ("read", "break"):
             questions = nodes.container(classes=["exercise-sheet"] if has_desk else [])
@@ -142,16 +143,18 @@ def homes(exercise):
 
 # ---- the desk (code/tutor/desk.js)
 
-def desk(exercise, up):
+def desk(exercise, up, program):
     """Where the reader answers or writes, and is judged as in the terminal."""
     facts = json.dumps(exercise.for_the_judge(exercise.file), ensure_ascii=False)
     facts = facts.replace("</", "<\\/")      # it stands in a script
     plays = exercise.kind in ("scenario", "hunt")
+    fields = (place_to_write(exercise) if plays
+              else "".join(map(question, questions_of(exercise.starter, program))))
     return f"""<div class="exercise-desk" data-exercise="{exercise.name}"
  data-playground="{up}_static/playground">
 <script type="application/json">{facts}</script>
 <form>
-{place_to_write(exercise) if plays else "".join(map(question, questions_of(exercise.starter)))}
+{fields}
 <p class="desk-buttons"><button class="desk-check">Check</button>
 <button type="button" class="desk-hint">Hint</button>
 {'<button type="button" class="desk-play">Play</button>' if plays else ""}

@@ -218,9 +218,9 @@ def as_told(said):
                      for line in said.strip().splitlines())
 
 
-def questions_of(sheet):
+def questions_of(sheet, program=RAFT):
     """What an answer sheet asks and what it offers (code/tutor/judge.h)."""
-    return json.loads(subprocess.run([RAFT, "exercise", "--questions", sheet], check=True,
+    return json.loads(subprocess.run([program, "exercise", "--questions", sheet], check=True,
                                      capture_output=True, encoding="utf-8").stdout)
 
 

@@ -1,8 +1,7 @@
 // The program `raft-record`: it records the runs that the book's figures show. It needs half of the
 // code in `raft`, so a new reader gets the book sooner.
 //
-//   raft-record run SCENARIO --trace FILE [--node NAME [--without RULE,...]]    like `raft run`
-//   raft-record parts NAME                                       print a node's parts, one per line
+// `run` and `exercise` are small subsets of those commands of `raft`. `parts` lists a node's parts.
 
 #include <fmt/format.h>
 
@@ -22,6 +21,7 @@
 #include "scenario/scenario_run.h"
 #include "scenario/why_it_broke.h"
 #include "simulation/catalogue.h"
+#include "tutor/judge.h"
 
 namespace raft {
 namespace {
@@ -29,8 +29,9 @@ namespace {
 int usage() {
   std::fputs(
       "usage: raft-record run SCENARIO --trace FILE [--node NAME [--without RULE,...]]\n"
-      "       raft-record parts NAME\n"
-      "For other options, use 'raft run' and 'raft nodes'.\n",
+      "       raft-record exercise --questions SHEET\n"
+      "       raft-record parts NODE\n"
+      "For other commands and options, use 'raft'.\n",
       stderr);
   return exit_bad_input;
 }
@@ -39,6 +40,13 @@ int print_parts(const std::string& name) {
   const auto node = find_node_type(name);
   if (!node) return refuse(node.error());
   for (const std::string& part : (*node)->parts) fmt::print("{}\n", part);
+  return exit_good;
+}
+
+int print_questions(const std::string& file) {
+  const auto sheet = read_file(file, exercise_limit);
+  if (!sheet) return refuse(sheet.error());
+  fmt::print("{}\n", tutor::questions(*sheet));
   return exit_good;
 }
 
@@ -59,6 +67,9 @@ int record(const std::string& file, const std::string& trace_file, const NodeTyp
 
 int run_recorder(std::span<const std::string> words) {
   if (words.size() == 2 && words[0] == "parts") return print_parts(words[1]);
+  if (words.size() == 3 && words[0] == "exercise" && words[1] == "--questions") {
+    return print_questions(words[2]);
+  }
   if (words.size() < 4 || words[0] != "run" || words[2] != "--trace") return usage();
   if (words.size() == 4) return record(words[1], words[3], nullptr);
   if (words.size() < 6 || words[4] != "--node") return usage();
