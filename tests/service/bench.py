@@ -6,8 +6,8 @@ minimal, because gRPC clients would use more CPU than the members. The two clust
 turns, so that other load on the machine affects both. The tables show the median of the turns, and
 the median of the ratios of adjacent turns.
 
-With --metrics-cost, the second cluster is raftd without instrumentation instead of etcd, and the
-first one is scraped once a second.
+With --rival, the second cluster is another build of raftd instead of etcd. With --metrics-cost, it
+is raftd without instrumentation, and the first one is scraped once a second.
 """
 
 import argparse
@@ -26,10 +26,12 @@ import sys
 import tempfile
 import threading
 import time
+from collections.abc import Callable, Iterable
 
 from cluster import PATIENCE, Cluster, Etcd, find_etcd
 from large_values_bench import disk_usage
 from scrape import get
+from secure_cluster import certificates
 
 PROGRAMS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../build/bin")
 SECONDS = 1  # of a turn
@@ -71,9 +73,9 @@ def processor_time(cluster):
 
 def ask(what, clients, cluster, *until):
     """So many clients ask for this."""
-    address = leader(cluster).client_url.removeprefix("http://")
+    scheme, address = leader(cluster).client_url.split("://")
     command = [os.path.join(PROGRAMS, "service-load"), address, what, "--clients", str(clients),
-               *(until or ("--seconds", str(SECONDS)))]
+               *(until or ("--seconds", str(SECONDS))), *(["--tls"] if scheme == "https" else [])]
     with subprocess.Popen(command, stdout=subprocess.PIPE, encoding="utf-8") as load:
         load.stdout.readline()  # it begins
         before = processor_time(cluster)
@@ -153,12 +155,16 @@ def scrape_forever(cluster):
 
 # ---- what is shown of it
 
+def client_rows(what: str, counts: Iterable[int]) -> dict[str, Callable]:
+    """The lines of a table with one line for each number of clients."""
+    return {f"clients: {count:,}": functools.partial(ask, what, count) for count in counts}
+
+
 COLUMNS = {"req/s": "{:9,.0f}", "p50": "{:8.2f}", "p99": "{:8.2f}", "CPU": "{:6.0f}"}
 # By its name: what it is, its columns, and its lines with what measures them.
 TABLES = {
     "idle": ("memory of a member", {"MiB": "{:9.0f}"}, {"at the start": memory}),
-    **{name: (title, COLUMNS, {f"clients: {count:,}": functools.partial(ask, name, count)
-                               for count in counts})
+    **{name: (title, COLUMNS, client_rows(name, counts))
        for name, title, counts in (
            ("puts", "puts of 256 bytes", (1, 10, 100, 1000)),
            ("reads", "linearizable reads", (1, 10, 100, 1000)),
@@ -218,6 +224,35 @@ def show(table, clusters, turns):
         print(f"{label:>21}{line}", flush=True)
 
 
+def program(path: str) -> str:
+    """The absolute path of an executable, for argparse. Members run in other directories."""
+    if not (found := shutil.which(path)):
+        raise argparse.ArgumentTypeError(f"'{path}' is not an executable file")
+    return os.path.abspath(found)
+
+
+def client_counts(text: str) -> list[int]:
+    """Positive numbers with commas between them, for argparse."""
+    if not all(word.isdecimal() and int(word) > 0 for word in text.split(",")):
+        raise argparse.ArgumentTypeError(f"expected positive numbers such as 1,64, not '{text}'")
+    return [int(word) for word in text.split(",")]
+
+
+def describe(name: str, path: str) -> str:
+    """A line with the version of a program that is being compared."""
+    version = subprocess.run([path, "--version"], capture_output=True, encoding="utf-8",
+                             timeout=PATIENCE, check=False).stdout.partition("\n")[0]
+    return f"{name} is {os.path.normpath(path)} ({version})."
+
+
+def use_tls(cluster: Cluster) -> None:
+    """Gives the client ports a certificate. Peers and status requests stay without TLS."""
+    made = certificates(os.path.join(PROGRAMS, "raftd"), os.path.join(cluster.folder, "certs"))
+    for member in cluster.members:
+        member.client_url = member.client_url.replace("http:", "https:")
+        cluster.tell(member, "--cert-file", made("member.crt"), "--key-file", made("member.key"))
+
+
 def main():
     """Whatever happens, no member is left running."""
     parser = argparse.ArgumentParser(prog="./learn bench service")
@@ -227,12 +262,25 @@ def main():
     parser.add_argument("--keys", type=int, default=1_000_000, help="number of keys for 'million'")
     parser.add_argument("--puts", type=int, default=10_000_000,
                         help="number of puts for 'overwrites'")
-    parser.add_argument("--metrics-cost", action="store_true",
+    parser.add_argument("--clients", type=client_counts, metavar="N,N",
+                        help="numbers of clients, instead of each table's own")
+    parser.add_argument("--tls", action="store_true", help="connect the clients with TLS")
+    second = parser.add_mutually_exclusive_group()
+    second.add_argument("--etcd", type=program, metavar="PATH",
+                        help="etcd to compare with (default: from PATH, or else build/tools)")
+    second.add_argument("--rival", type=program, metavar="PATH",
+                        help="compare with this raftd instead of etcd")
+    second.add_argument("--metrics-cost", action="store_true",
                         help="compare with raftd --metrics minimal instead of etcd")
     typed = parser.parse_args(namespace=OPTIONS)
     if unknown := set(typed.what) - set(TABLES):
         parser.error(f"unknown benchmark '{unknown.pop()}'; choose from {', '.join(TABLES)}")
+    if typed.tls and {"million", "overwrites"} & set(typed.what):
+        parser.error("'million' and 'overwrites' do not support --tls; run them without it")
     tables = typed.what or [name for name in TABLES if name not in SLOW]
+    for name, (title, columns, _) in TABLES.items():
+        if typed.clients and columns is COLUMNS:
+            TABLES[name] = (title, columns, client_rows(name, typed.clients))
     folder = tempfile.mkdtemp(dir=PROGRAMS)
     raftd = os.path.join(PROGRAMS, "raftd")
     clusters = {"raftd": Cluster(raftd, folder)}
@@ -241,9 +289,14 @@ def main():
         os.mkdir(baseline)
         clusters["minimal"] = Cluster(raftd, baseline, "--metrics", "minimal")
         threading.Thread(target=scrape_forever, args=[clusters["raftd"]], daemon=True).start()
-    elif etcd := find_etcd():
+    elif typed.rival:
+        os.mkdir(os.path.join(folder, "rival"))
+        clusters["rival"] = Cluster(typed.rival, os.path.join(folder, "rival"))
+        print(describe("The rival", typed.rival))
+    elif etcd := typed.etcd or find_etcd():
         os.mkdir(os.path.join(folder, "etcd"))
         clusters["etcd"] = Etcd(etcd, os.path.join(folder, "etcd"))
+        print(describe("etcd", etcd))
     else:
         print("etcd is not installed (package etcd-server), so there is no comparison.")
     turns = sum(len(TABLES[name][2]) for name in tables) * typed.turns * len(clusters)
@@ -252,6 +305,8 @@ def main():
           f"{' and more' if set(SLOW) & set(tables) else ''}; Ctrl-C ends it.")
     try:
         for cluster in clusters.values():
+            if typed.tls:
+                use_tls(cluster)
             cluster.start()
             leader(cluster)
         for table in tables:

@@ -246,11 +246,14 @@ class Etcd(Cluster):
     """Members of etcd's, to compare with."""
 
     def tell(self, member, *more):
-        member.http_port = int(member.client_url.rsplit(":", 1)[1])
+        urls = [member.client_url]
+        if member.client_url.startswith("https"):
+            urls.append(member.http_url)  # call() does not use TLS
+        member.http_port = int(urls[-1].rsplit(":", 1)[1])
         everybody = ",".join(f"{m.name}={m.peer_url}" for m in self.members)
         member.command = [
             self.raftd, "--name", member.name, "--initial-cluster", everybody,
-            "--listen-client-urls", member.client_url, "--advertise-client-urls",
+            "--listen-client-urls", ",".join(urls), "--advertise-client-urls",
             member.client_url, "--listen-peer-urls", member.peer_url,
             "--initial-advertise-peer-urls", member.peer_url, "--log-level", "error",
             *self.options, *more]

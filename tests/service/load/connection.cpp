@@ -87,8 +87,9 @@ struct Connection::Callbacks {
   }
 };
 
-Connection::Connection(const std::string& address)
+Connection::Connection(const std::string& address, bool tls)
     : address_(address), socket_(connected(address)) {
+  if (tls) start_tls();
   nghttp2_session_callbacks* callbacks = nullptr;
   nghttp2_session_callbacks_new(&callbacks);
   nghttp2_session_callbacks_set_on_data_chunk_recv_callback(callbacks, Callbacks::data);
@@ -103,6 +104,18 @@ Connection::Connection(const std::string& address)
 
 Connection::~Connection() { ::close(socket_); }
 
+void Connection::start_tls() {
+  static SSL_CTX* const context = SSL_CTX_new(TLS_client_method());
+  tls_.reset(SSL_new(context));
+  constexpr std::array<unsigned char, 3> http2 = {2, 'h', '2'};
+  SSL_set_alpn_protos(tls_.get(), http2.data(), http2.size());
+  SSL_set_read_ahead(tls_.get(), 1);
+  SSL_set_fd(tls_.get(), socket_);
+  if (SSL_connect(tls_.get()) != 1) throw std::runtime_error("no TLS handshake with " + address_);
+  // A record without data, such as a session ticket, must not make a read wait for the next one.
+  SSL_clear_mode(tls_.get(), SSL_MODE_AUTO_RETRY);
+}
+
 void Connection::call(const std::string& path, std::string_view message, bool goes_on) {
   const std::uint32_t size = htonl(static_cast<std::uint32_t>(message.size()));
   asks_.assign(1, '\0');
@@ -110,7 +123,7 @@ void Connection::call(const std::string& path, std::string_view message, bool go
   goes_on_ = goes_on;
   ended_ = false;
   const std::array headers{header(":method", "POST"),
-                           header(":scheme", "http"),
+                           header(":scheme", tls_ ? "https" : "http"),
                            header(":path", path),
                            header(":authority", address_),
                            header("content-type", "application/grpc"),
@@ -120,14 +133,22 @@ void Connection::call(const std::string& path, std::string_view message, bool go
   send();
 }
 
+std::size_t Connection::receive(std::span<char> buffer) {
+  const ssize_t size = tls_ ? SSL_read(tls_.get(), buffer.data(), static_cast<int>(buffer.size()))
+                            : ::recv(socket_, buffer.data(), buffer.size(), 0);
+  if (size > 0) return static_cast<std::size_t>(size);
+  if (tls_ && SSL_get_error(tls_.get(), static_cast<int>(size)) == SSL_ERROR_WANT_READ) return 0;
+  throw std::runtime_error(address_ + " has hung up");
+}
+
 void Connection::hear() {
   static std::array<char, 1 << 16> buffer;
-  const ssize_t size = ::recv(socket_, buffer.data(), buffer.size(), 0);
-  if (size <= 0) throw std::runtime_error(address_ + " has hung up");
-  if (nghttp2_session_mem_recv(session_.get(), reinterpret_cast<std::uint8_t*>(buffer.data()),
-                               static_cast<std::size_t>(size)) < 0) {
-    throw std::runtime_error(address_ + " speaks no HTTP/2");
-  }
+  do {
+    if (nghttp2_session_mem_recv(session_.get(), reinterpret_cast<std::uint8_t*>(buffer.data()),
+                                 receive(buffer)) < 0) {
+      throw std::runtime_error(address_ + " speaks no HTTP/2");
+    }
+  } while (tls_ && SSL_has_pending(tls_.get()) == 1);
   if (ended_ && status_ != "0") throw std::runtime_error(address_ + " refuses: " + complaint_);
   send();
 }
@@ -140,9 +161,10 @@ void Connection::send() {
     if (size < 0) throw std::runtime_error("a request cannot be said in HTTP/2");
     out += text(bytes, static_cast<std::size_t>(size));
   }
-  if (!out.empty() && ::send(socket_, out.data(), out.size(), MSG_NOSIGNAL) < 0) {
-    throw std::runtime_error(address_ + " has hung up");
-  }
+  if (out.empty()) return;
+  const ssize_t sent = tls_ ? SSL_write(tls_.get(), out.data(), static_cast<int>(out.size()))
+                            : ::send(socket_, out.data(), out.size(), MSG_NOSIGNAL);
+  if (sent <= 0) throw std::runtime_error(address_ + " has hung up");
 }
 
 // A message of gRPC has five bytes in front: a flag, and its size.

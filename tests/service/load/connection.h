@@ -4,10 +4,12 @@
 /// real one takes more of the processor than the members do, and hides what they can.
 
 #include <nghttp2/nghttp2.h>
+#include <openssl/ssl.h>
 
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -26,7 +28,8 @@ std::string field(unsigned number, std::string_view bytes);
 class Connection {
  public:
   /// @param address  "127.0.0.1:2379"
-  explicit Connection(const std::string& address);
+  /// @param tls      whether to use TLS. The server's certificate is not verified
+  explicit Connection(const std::string& address, bool tls = false);
   Connection(const Connection&) = delete;
   Connection& operator=(const Connection&) = delete;
   ~Connection();
@@ -47,13 +50,17 @@ class Connection {
   struct Callbacks;
   struct Free {
     void operator()(nghttp2_session* session) const { nghttp2_session_del(session); }
+    void operator()(SSL* tls) const { SSL_free(tls); }
   };
 
+  void start_tls();
+  std::size_t receive(std::span<char> buffer);
   void send();
   void take(std::string_view data);
 
   std::string address_;
   int socket_;
+  std::unique_ptr<SSL, Free> tls_;  // null without TLS
   std::unique_ptr<nghttp2_session, Free> session_;
   std::string asks_;  // what of the message is not sent yet
   bool goes_on_ = false;

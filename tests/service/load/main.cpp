@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <csignal>
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
@@ -37,16 +38,18 @@ struct Settings {
   double seconds = std::numeric_limits<double>::infinity();
   std::uint64_t requests = std::numeric_limits<std::uint64_t>::max();
   std::uint64_t keys = 1000;
+  bool tls = false;
 };
 
 // A connection each, and which of them have something to say.
 template <class Connection>
 class Clients {
  public:
-  explicit Clients(const Settings& settings) : ready_(::epoll_create1(0)) {
+  explicit Clients(const Settings& settings, auto... options) : ready_(::epoll_create1(0)) {
     for (std::size_t i = 0; i < settings.clients; ++i) {
       epoll_event event{.events = EPOLLIN, .data = {.u64 = i}};
-      ::epoll_ctl(ready_, EPOLL_CTL_ADD, all_.emplace_back(settings.address).socket(), &event);
+      const int socket = all_.emplace_back(settings.address, options...).socket();
+      ::epoll_ctl(ready_, EPOLL_CTL_ADD, socket, &event);
     }
   }
   Connection& operator[](std::size_t number) { return all_[number]; }
@@ -116,12 +119,12 @@ void tell(std::vector<double>& times, std::size_t done, Clock::time_point began)
 
 // What comes before everybody was answered once is not counted: connections are being made.
 template <class Connection>
-void requests(const Settings& settings) {
+void requests(const Settings& settings, auto... options) {
   struct Client {
     std::uint64_t asked = 0;
     Clock::time_point at = {};
   };
-  Clients<Connection> clients(settings);
+  Clients<Connection> clients(settings, options...);
   std::vector<Client> all(settings.clients);
   const auto next = [&](std::size_t number) {
     all[number].at = Clock::now();
@@ -145,7 +148,7 @@ void requests(const Settings& settings) {
 
 // One client writes, and all others watch the key. The next write comes when all have heard.
 void watches(const Settings& settings) {
-  Clients<Connection> watchers(settings);
+  Clients<Connection> watchers(settings, settings.tls);
   std::size_t waiting = 0;
   const auto all_have_heard = [&] {
     for (waiting = settings.clients; waiting > 0;) {
@@ -156,7 +159,7 @@ void watches(const Settings& settings) {
     watchers[i].call("/etcdserverpb.Watch/Watch", field(1, field(1, "watched")), true);
   }
   all_have_heard();
-  Connection writer(settings.address);
+  Connection writer(settings.address, settings.tls);
   std::vector<double> times;
   const Clock::time_point began = begin();
   while (milliseconds_since(began) < settings.seconds * 1000) {
@@ -185,14 +188,16 @@ int main(int count, char** words) {
   app.add_option("--seconds", settings.seconds);
   app.add_option("--requests", settings.requests);
   app.add_option("--keys", settings.keys);
+  app.add_flag("--tls", settings.tls, "Use TLS for gRPC, without verifying the certificate");
   CLI11_PARSE(app, count, words);
+  std::signal(SIGPIPE, SIG_IGN);  // OpenSSL would raise it
   try {
     if (settings.what == "watches") {
       watches(settings);
     } else if (settings.what.starts_with("plain-")) {
       requests<PlainConnection>(settings);
     } else {
-      requests<Connection>(settings);
+      requests<Connection>(settings, settings.tls);
     }
   } catch (const std::exception& wrong) {
     fmt::print(stderr, "{}\n", wrong.what());
