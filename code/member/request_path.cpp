@@ -46,6 +46,13 @@ bool needs_user(const Request& request) {
   return !std::holds_alternative<LoginRequest>(request);
 }
 
+// Without room for the fields that follow a put's value, the string would grow and copy the value.
+std::size_t expected_size(const store::Request& request) {
+  constexpr std::size_t other_fields = 32;
+  const auto* const put = std::get_if<store::Put>(&request);
+  return other_fields + (put != nullptr ? put->key.size() + put->value.size() : 0);
+}
+
 // Whether a member that has just started may have other users and roles than it should.
 bool starts_with_stale_users(const Core& core) {
   const bool joining = core.raft.configuration().roster.holder(core.settings.me).value != core.id;
@@ -193,6 +200,7 @@ void RequestPath::serve(PendingRequest& request, WriteRequest& write) {
   if (auto* grant = std::get_if<store::LeaseGrant>(&write.request)) to_.lessor.prepare(*grant);
   std::string command = security::command_prefix({core_.origin, request.id}, request.caller);
   const std::size_t prefix_size = command.size();
+  command.reserve(prefix_size + expected_size(write.request));
   store::FieldWriter(command).add(write.request);
   if (too_large(request, command.size() - prefix_size)) return;
   if (!to_.quota.admits(write.request)) return fail(request, Error::no_space);

@@ -139,7 +139,9 @@ FileDisk::Done FileDisk::perform(const Write& work) {
 }
 
 FileDisk::Done FileDisk::perform(const Zero& work) {
-  static const std::string zeros(std::size_t{1} << 20, '\0');
+  // Linux caches a file in units as large as the writes, and a later small write or sync takes time
+  // in proportion to the unit that it touches.
+  static const std::string zeros(std::size_t{32} << 10, '\0');
   for (std::uint64_t done = 0; done < work.size;) {
     const std::string_view piece = std::string_view(zeros).substr(0, work.size - done);
     if (const Done put_there = put(work.file, work.offset + done, piece); !put_there) {

@@ -20,6 +20,7 @@ using google::protobuf::io::CodedOutputStream;
 using KeyValueRef = Shared<store::KeyValue>;
 
 constexpr std::size_t min_shared_value = 4096;  // bytes; copying a smaller value is cheaper
+constexpr std::size_t typical_response = 1000;
 constexpr std::size_t max_chunk = 256 << 10;
 
 // The two sinks for write_fields().
@@ -33,6 +34,8 @@ struct SizeCounter {
 
 class SliceWriter {
  public:
+  SliceWriter() { chunk_.reserve(typical_response); }
+
   void varint(std::uint64_t value) {
     std::array<std::uint8_t, 10> encoded;
     const std::uint8_t* const end = CodedOutputStream::WriteVarint64ToArray(value, encoded.data());
