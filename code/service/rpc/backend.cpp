@@ -3,6 +3,7 @@
 #include <chrono>
 #include <variant>
 
+#include "service/listener/callback_threads.h"
 #include "service/tls/tls_relay.h"
 
 namespace raft::service {
@@ -38,13 +39,33 @@ member::RequestContext Backend::context_of(const CallContext& call) {
   return context;
 }
 
+void Backend::submit(const CallContext& call, member::Request request, member::Callback callback) {
+  member::RequestContext context = context_of(call);
+  std::unique_lock lock(batch_mutex_);
+  batch_.push_back({std::move(request), std::move(context), std::move(callback)});
+  if (batch_.size() > 1) return;
+  lock.unlock();
+  run_when_idle([this] { post_batch(); });
+}
+
+void Backend::post_batch() {
+  std::unique_lock lock(batch_mutex_);
+  std::vector<Submission> batch = std::exchange(batch_, {});
+  lock.unlock();
+  runtime_.post([batch = std::move(batch)](member::Member& member) mutable {
+    for (auto& [request, context, callback] : batch) {
+      member.submit(std::move(request), std::move(context), std::move(callback));
+    }
+  });
+}
+
 Unary* Backend::serve(ClientCall& call, member::Request request, Responder respond) {
   if (call.refused()) return reject(call, store::Error::too_many_requests);
   Unary* const reactor = call.unary_reactor();
-  runtime_.submit(std::move(request), context_of(call),
-                  [&call, respond = std::move(respond)](const member::Response& done) mutable {
-                    call.finish(done.result ? respond(done) : status_of(done.result.error()));
-                  });
+  submit(call, std::move(request),
+         [&call, respond = std::move(respond)](const member::Response& done) mutable {
+           call.finish(done.result ? respond(done) : status_of(done.result.error()));
+         });
   return reactor;
 }
 

@@ -153,7 +153,10 @@ class KvService final : public RawKvService {
   Unary* Put(CallContext* context, const Bytes* bytes, Bytes* response) override {
     etcdserverpb::PutRequest request;
     if (Unary* const rejected = admit(*context, *bytes, request)) return rejected;
-    return submit(*context, member::WriteRequest{translated(request)}, response);
+    std::string value = std::exchange(*request.mutable_value(), {});  // saves a copy
+    store::Put put = translated(request);
+    put.value = std::move(value);
+    return submit(*context, member::WriteRequest{std::move(put)}, response);
   }
 
   Unary* submit(CallContext& context, member::Request request, Bytes* response) {
@@ -167,7 +170,7 @@ class KvService final : public RawKvService {
         call.finish(grpc::Status::OK);
       });
     };
-    backend_.runtime().submit(std::move(request), backend_.context_of(call), respond);
+    backend_.submit(call, std::move(request), respond);
     return reactor;
   }
 

@@ -163,7 +163,6 @@ class WatchStream final : public RawStream {
       report_drained_ = false;
     }
     write_next();
-    backend_.writes().help();
   }
 
   // Ends the stream if the connection may not have so much. Small changes skip the shared lock.

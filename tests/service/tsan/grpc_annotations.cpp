@@ -62,6 +62,13 @@ grpc_event grpc_completion_queue_next(grpc_completion_queue* cq, gpr_timespec de
   return event;
 }
 
+int grpc_completion_queue_thread_local_cache_flush(grpc_completion_queue* cq, void** tag, int* ok) {
+  static const auto flush = wrapped<decltype(grpc_completion_queue_thread_local_cache_flush)>();
+  const int found = flush(cq, tag, ok);
+  if (found != 0) __tsan_acquire(*tag);
+  return found;
+}
+
 // A call's callbacks happen before its OnDone, also if the library drops the last reference.
 void grpc::internal::ServerCallbackCall::ScheduleOnDone(bool inline_ondone) {
   static const auto schedule = wrapped<void(ServerCallbackCall*, bool)>();

@@ -1,0 +1,125 @@
+#include "service/listener/callback_threads.h"
+
+#include <grpc/grpc.h>
+#include <grpc/support/time.h>
+#include <grpcpp/completion_queue.h>
+#include <grpcpp/grpcpp.h>
+#include <pthread.h>
+
+#include <algorithm>
+#include <atomic>
+#include <mutex>
+#include <thread>
+#include <utility>
+#include <vector>
+
+namespace raft::service {
+namespace {
+
+std::atomic<grpc_completion_queue*> callback_queue = nullptr;
+thread_local std::vector<std::move_only_function<void()>>* idle_tasks = nullptr;
+
+void run_callback(void* tag, int success) {
+  auto* const callback = static_cast<grpc_completion_queue_functor*>(tag);
+  callback->functor_run(callback, success);
+}
+
+}  // namespace
+
+void run_when_idle(std::move_only_function<void()> task) {
+  if (idle_tasks == nullptr) return task();
+  idle_tasks->push_back(std::move(task));
+}
+
+void run_with_completion(std::move_only_function<void()> task) {
+  grpc_completion_queue* const queue = callback_queue;
+  if (queue == nullptr) return task();
+  grpc_completion_queue_thread_local_cache_init(queue);
+  task();
+  void* tag = nullptr;
+  int success = 0;
+  if (grpc_completion_queue_thread_local_cache_flush(queue, &tag, &success) != 0) {
+    run_callback(tag, success);
+  }
+}
+
+}  // namespace raft::service
+
+#if GRPC_CPP_VERSION_MAJOR == 1 && GRPC_CPP_VERSION_MINOR == 51
+
+namespace raft::service {
+namespace {
+
+class CallbackThreads {
+ public:
+  CallbackThreads() {
+    callback_queue = queue_.cq();
+    threads_.resize(std::clamp(std::thread::hardware_concurrency() / 2, 1U, 16U));
+    for (std::jthread& thread : threads_) thread = std::jthread([this] { run(); });
+  }
+  ~CallbackThreads() {
+    callback_queue = nullptr;
+    queue_.Shutdown();
+  }
+
+  grpc::CompletionQueue& queue() { return queue_; }
+
+ private:
+  static constexpr int max_events_before_idle_tasks = 64;
+  // A poll handles one socket, and may yield no event although other sockets are ready.
+  static constexpr int empty_polls_until_idle = 2;
+
+  void run() {
+    ::pthread_setname_np(::pthread_self(), "grpc-callbacks");
+    std::vector<std::move_only_function<void()>> tasks;
+    idle_tasks = &tasks;
+    while (poll(gpr_inf_future(GPR_CLOCK_MONOTONIC)) != GRPC_QUEUE_SHUTDOWN) {
+      while (!tasks.empty()) {
+        run_ready_events();
+        for (auto& task : std::exchange(tasks, {})) task();
+      }
+    }
+    idle_tasks = nullptr;
+  }
+
+  void run_ready_events() {
+    int empty_polls = 0;
+    for (int i = 0; i < max_events_before_idle_tasks && empty_polls < empty_polls_until_idle; ++i) {
+      const bool ran = poll(gpr_inf_past(GPR_CLOCK_MONOTONIC)) == GRPC_OP_COMPLETE;
+      empty_polls = ran ? 0 : empty_polls + 1;
+    }
+  }
+
+  grpc_completion_type poll(gpr_timespec deadline) {
+    const grpc_event event = grpc_completion_queue_next(queue_.cq(), deadline, nullptr);
+    if (event.type == GRPC_OP_COMPLETE) run_callback(event.tag, event.success);
+    return event.type;
+  }
+
+  grpc::CompletionQueue queue_;
+  std::vector<std::jthread> threads_;  // last, so that they stop first
+};
+
+std::mutex callback_threads_mutex;  // guards the next two
+int callback_threads_users = 0;     // servers and channels
+CallbackThreads* callback_threads = nullptr;
+
+}  // namespace
+}  // namespace raft::service
+
+// The dynamic linker prefers these definitions to the library's. They are weak, so that a static
+// library's own win without an error.
+[[gnu::weak]] grpc::CompletionQueue* grpc::CompletionQueue::CallbackAlternativeCQ() {
+  using namespace raft::service;
+  const std::lock_guard lock(callback_threads_mutex);
+  if (callback_threads_users++ == 0) callback_threads = new CallbackThreads;
+  return &callback_threads->queue();
+}
+
+[[gnu::weak]] void grpc::CompletionQueue::ReleaseCallbackAlternativeCQ(CompletionQueue*) {
+  using namespace raft::service;
+  const std::lock_guard lock(callback_threads_mutex);
+  if (--callback_threads_users == 0) delete callback_threads;
+}
+
+#endif
