@@ -8,6 +8,7 @@ beyond a limit gets an error and a log line.
 import contextlib
 import json
 import os
+import pathlib
 import resource
 import ssl
 import struct
@@ -17,10 +18,15 @@ import unittest
 
 from cluster import PATIENCE, b64, wait_until
 from light_client import DATA, HEADERS, RST_STREAM, Connection, field, frame
-from single_member import MEBIBYTE, SingleMember, etcdrpc, grpc, post, read_until
+from single_member import MEBIBYTE, RAFTD, SingleMember, etcdrpc, grpc, post, read_until
 
 WATCH = post("/v3/watch", {"create_request": {"key": b64("key")}})
 TOO_MANY = "etcdserver: too many requests"
+
+
+def is_grpc_1_51():
+    """Whether raftd is linked dynamically with that version."""
+    return b"libgrpc++.so.1.51\0" in pathlib.Path(RAFTD).read_bytes()
 
 
 class Connections(SingleMember):
@@ -174,23 +180,24 @@ class Streams(SingleMember):
         self.put(bystander, b"key")
 
 
-class RelayedTls(SingleMember):
-    """With TLS, gRPC sees a Unix socket, but the limits must still apply to the client."""
+class Tls(SingleMember):
+    """With TLS, gRPC does not see the client's address, but the limits must still apply to it."""
 
     tls = True
+    files_per_connection = 1 if is_grpc_1_51() else 3
     raw_client = Streams.raw_client
     test_incomplete_calls = (
         Streams.test_calls_whose_request_never_arrives_are_bounded_across_connections)
 
-    def test_the_files_of_relays_count_toward_the_limit_and_are_released(self):
+    def test_the_files_of_connections_count_toward_the_limit_and_are_released(self):
         self.start(launcher=["prlimit", "--nofile=200"])
         before, channels = self.open_files(), []
         with self.assertRaises(grpc.RpcError) as rejected:
-            while len(channels) < 50:  # the limit is 150 files
+            while len(channels) * self.files_per_connection < 150:  # the limit
                 channels.append(self.channel())
                 self.put(channels[-1], b"key")
         self.assertEqual(rejected.exception.details(), TOO_MANY)
-        self.assertGreater(len(channels), 25)
+        self.assertGreater(len(channels) * self.files_per_connection, 75)
         self.put(channels[0], b"key")
         for channel in channels:
             channel.close()
@@ -204,6 +211,46 @@ class RelayedTls(SingleMember):
         response = etcdrpc.KVStub(channel).Range(
             etcdrpc.RangeRequest(key=b"key", range_end=b"kez"), timeout=PATIENCE)
         self.assertTrue([pair.value for pair in response.kvs] == values)
+
+    def test_a_request_that_was_decrypted_to_detect_the_protocol_is_served(self):
+        self.start()
+        headers = b"\x83\x87" + b"".join(
+            b"\x00%c%s%c%s" % (len(name), name, len(value), value) for name, value in (
+                (b":path", b"/etcdserverpb.KV/Put"), (b":authority", b"localhost"),
+                (b"content-type", b"application/grpc"), (b"te", b"trailers")))
+        put = field(1, b"key")
+        connection = self.connect(self.context(alpn=None))
+        connection.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(4, 0, 0, b"")
+                           + frame(HEADERS, 4, 1, headers)
+                           + frame(DATA, 1, 1, struct.pack(">BI", 0, len(put)) + put))
+        read_until(connection, b"grpc-status")
+        self.assertEqual(self.count("key"), 1)
+
+
+class RelayedTls(Tls):
+    """The same through a relay, as with versions of gRPC other than 1.51."""
+
+    files_per_connection = 3
+
+    def setUp(self):
+        super().setUp()
+        self.member.variables = {"RAFT_TLS_RELAY": "1"}
+
+
+class Threads(SingleMember):
+    """gRPC's own callback threads would sleep for 100 ms after each idle second."""
+
+    @unittest.skipUnless(is_grpc_1_51(), "raftd replaces them only in gRPC 1.51")
+    def test_raftd_runs_the_callbacks(self):
+        self.start()
+        self.put(self.channel(), b"key")
+        tasks = pathlib.Path(f"/proc/{self.member.process.pid}/task")
+        names = []
+        for task in tasks.iterdir():
+            with contextlib.suppress(OSError):  # the thread has ended
+                names.append((task / "comm").read_text().strip())
+        self.assertIn("grpc-callbacks", names)
+        self.assertNotIn("nexting_thread", names)
 
 
 class LargeMessages(SingleMember):

@@ -13,6 +13,7 @@
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
+#include <cstdlib>
 #include <limits>
 #include <mutex>
 #include <set>
@@ -23,6 +24,7 @@
 #include "service/listener/client_call.h"
 #include "service/listener/connection_router.h"
 #include "service/listener/header_probe.h"
+#include "service/listener/tls_endpoint.h"
 #include "service/tls/tls_policy.h"
 #include "service/tls/tls_relay.h"
 
@@ -57,9 +59,9 @@ void limit(grpc::ServerBuilder& builder, const GrpcListener::Settings& settings)
   builder.SetMaxReceiveMessageSize(most_bytes);
   // gRPC 1.51 measures a message before it unpacks it, and a mebibyte can unpack to a gibibyte.
   builder.AddChannelArgument(GRPC_ARG_ENABLE_PER_MESSAGE_DECOMPRESSION, 0);
+  builder.AddChannelArgument(GRPC_ARG_ENABLE_PER_MESSAGE_COMPRESSION, 0);  // an unused filter
   builder.SetCompressionAlgorithmSupportStatus(GRPC_COMPRESS_DEFLATE, false);
   builder.SetCompressionAlgorithmSupportStatus(GRPC_COMPRESS_GZIP, false);
-  builder.SetResourceQuota(grpc::ResourceQuota("requests").Resize(most_bytes_waiting));
   builder.AddChannelArgument(GRPC_ARG_HTTP2_BDP_PROBE, 0);  // service/commands/channel.cpp says why
   builder.AddChannelArgument(GRPC_ARG_HTTP2_STREAM_LOOKAHEAD_BYTES, most_bytes);
 }
@@ -110,7 +112,6 @@ std::expected<std::unique_ptr<GrpcListener>, std::string> GrpcListener::start(
     auto policy = TlsPolicy::shared(settings.tls, TlsSide::client);
     if (!policy) return std::unexpected(policy.error());
     made->tls_ = *std::move(policy);
-    made->relays_ = std::make_unique<TlsRelays>();
   }
   auto bound = made->listen(settings.addresses, {});
   if (bound) {
@@ -122,6 +123,7 @@ std::expected<std::unique_ptr<GrpcListener>, std::string> GrpcListener::start(
   if (!bound) return std::unexpected(bound.error());
   grpc::ServerBuilder builder;
   limit(builder, settings);
+  builder.SetResourceQuota(made->quota_.Resize(most_bytes_waiting));
   auto calls = std::make_unique<ClientCalls>(settings.limits.streams, settings.metrics);
   made->calls_ = calls.get();
   builder.SetContextAllocator(std::move(calls));
@@ -138,6 +140,11 @@ std::expected<std::unique_ptr<GrpcListener>, std::string> GrpcListener::start(
   made->server_ = builder.BuildAndStart();
   if (!made->server_) return std::unexpected("gRPC cannot start. GRPC_VERBOSITY=ERROR shows why");
   warn_if_unguarded(*made->server_);
+  // The variable lets tests reach the relay in every build.
+  if (made->tls_ &&
+      (std::getenv("RAFT_TLS_RELAY") != nullptr || !supports_tls_endpoints(*made->grpc_))) {
+    made->relays_ = std::make_unique<TlsRelays>();
+  }
   made->flood_watcher_ =
       std::jthread([self = made.get(), statistics = CallStatistics()](const std::stop_token& stop) {
         self->watch_for_floods(stop, statistics);
@@ -170,7 +177,7 @@ void GrpcListener::route_tls(Acceptor::Socket socket, bool over_limit) {
   const auto serve = [this, over_limit](Acceptor::Socket routed, std::unique_ptr<TlsStream> tls,
                                         ClientProtocol kind) {
     if (kind == ClientProtocol::grpc) {
-      relay_grpc(std::move(routed), std::move(tls), over_limit);
+      serve_grpc_tls(std::move(routed), std::move(tls), over_limit);
     } else if (http_.after_handshake) {
       http_.after_handshake(routed.release(), std::move(tls), over_limit);
     }
@@ -186,13 +193,22 @@ void GrpcListener::serve_grpc(Acceptor::Socket socket, bool over_limit) {
   give_to_grpc(socket.release());
 }
 
-void GrpcListener::relay_grpc(Acceptor::Socket socket, std::unique_ptr<TlsStream> tls,
-                              bool over_limit) {
+void GrpcListener::serve_grpc_tls(Acceptor::Socket socket, std::unique_ptr<TlsStream> tls,
+                                  bool over_limit) {
   const auto address = caller_at(socket.native_handle());
   boost::system::error_code error;
   RelayedClient client{grpc_name_of(address), address, socket.local_endpoint(error).port(),
                        tls->common_name()};
   if (error || address.port() == 0) return;  // already disconnected
+  if (relays_) return relay_grpc(std::move(socket), std::move(tls), std::move(client), over_limit);
+  calls_->set_over_limit(client.name, over_limit);
+  if (socket.native_non_blocking(true, error)) return;
+  serve_tls_endpoint(*grpc_, quota_, socket.release(), std::move(tls), std::move(client));
+}
+
+void GrpcListener::relay_grpc(Acceptor::Socket socket, std::unique_ptr<TlsStream> tls,
+                              RelayedClient client, bool over_limit) {
+  const auto address = client.address;
   const auto warn = [&] {
     const std::string reason = std::generic_category().message(errno);
     relay_warning_.log(fmt::format("closed connection {}: cannot set up a Unix socket for it: {}",

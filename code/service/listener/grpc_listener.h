@@ -4,6 +4,7 @@
 /// It limits the files, memory and handshake time that a client can use.
 
 #include <grpcpp/channel.h>
+#include <grpcpp/resource_quota.h>
 #include <grpcpp/server.h>
 #include <grpcpp/server_builder.h>
 
@@ -27,6 +28,7 @@ namespace raft::service {
 
 class ClientCalls;
 class GrpcMetrics;
+struct RelayedClient;
 class TlsPolicy;
 class TlsRelays;
 
@@ -65,7 +67,9 @@ class GrpcListener {
   void route(const HttpHandoff& http, Acceptor::Socket socket, bool over_limit);
   void route_tls(Acceptor::Socket socket, bool over_limit);
   void serve_grpc(Acceptor::Socket socket, bool over_limit);
-  void relay_grpc(Acceptor::Socket socket, std::unique_ptr<TlsStream> tls, bool over_limit);
+  void serve_grpc_tls(Acceptor::Socket socket, std::unique_ptr<TlsStream> tls, bool over_limit);
+  void relay_grpc(Acceptor::Socket socket, std::unique_ptr<TlsStream> tls, RelayedClient client,
+                  bool over_limit);
   void give_to_grpc(int socket);
   void watch_for_floods(const std::stop_token& stop, CallStatistics statistics);
   void expel(const Cancellations::Offenders& offenders);
@@ -74,8 +78,9 @@ class GrpcListener {
   ClientCalls* calls_ = nullptr;  // owned by the server
   HttpHandoff http_;
   HttpHandoff plaintext_http_;
-  std::shared_ptr<TlsPolicy> tls_;  // null without certificates, as is `relays_`
-  std::unique_ptr<TlsRelays> relays_;
+  grpc::ResourceQuota quota_{"requests"};
+  std::shared_ptr<TlsPolicy> tls_;     // null without certificates
+  std::unique_ptr<TlsRelays> relays_;  // null if TLS needs none
   std::unique_ptr<grpc::experimental::ExternalConnectionAcceptor> grpc_;
   std::unique_ptr<grpc::Server> server_;
   ThrottledWarning relay_warning_;

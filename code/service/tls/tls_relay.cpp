@@ -23,6 +23,8 @@
 #include <tuple>
 #include <utility>
 
+#include "core/ensure.h"
+
 namespace raft::service {
 namespace {
 
@@ -39,45 +41,31 @@ constexpr std::string_view abstract_scheme = "unix-abstract:";
 std::mutex relayed_clients_mutex;
 std::map<std::string, std::shared_ptr<const RelayedClient>, std::less<>> relayed_clients;
 
-// Returns gRPC's name for the connection, or an empty string.
-std::string bind_random_name(int socket) {
-  std::array<unsigned char, 16> random = {};
-  if (RAND_bytes(random.data(), random.size()) != 1) return "";
-  const std::string name = fmt::format("raftd-{:02x}", fmt::join(random, ""));
+bool bind_name(int socket, std::string_view grpc_peer) {
+  const std::string_view name = grpc_peer.substr(abstract_scheme.size());
   sockaddr_un address = {.sun_family = AF_UNIX, .sun_path = {}};
   name.copy(&address.sun_path[1], name.size());
   const auto size = static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + 1 + name.size());
-  if (::bind(socket, reinterpret_cast<const sockaddr*>(&address), size) != 0) return "";
-  return std::string(abstract_scheme) + name;
+  return ::bind(socket, reinterpret_cast<const sockaddr*>(&address), size) == 0;
 }
 
 // Each direction reads only when it has written everything, so a slow reader slows the writer. Kept
 // alive by its pending waits.
 class Relay : public std::enable_shared_from_this<Relay> {
  public:
-  Relay(asio::io_context& context, std::unique_ptr<TlsStream> tls, std::string name,
-        RelayedClient client)
+  Relay(asio::io_context& context, std::unique_ptr<TlsStream> tls, RelayedClient client)
       : client_(context),
         server_(context),
         linger_(context),
         tls_(std::move(tls)),
-        name_(std::move(name)) {
-    const std::lock_guard lock(relayed_clients_mutex);
-    relayed_clients[name_] = std::make_shared<const RelayedClient>(std::move(client));
-  }
-  ~Relay() {
-    const std::lock_guard lock(relayed_clients_mutex);
-    relayed_clients.erase(name_);
-  }
-  Relay(const Relay&) = delete;
-  Relay& operator=(const Relay&) = delete;
+        registration_(std::move(client)) {}
 
   // Takes ownership of the sockets even if it fails.
   bool assign(int client, int server) {
     error_code error;
     if (client_.assign(client, error)) ::close(client);
     if (server_.assign(server, error)) ::close(server);
-    return client_.is_open() && server_.is_open();
+    return client_.is_open() && server_.is_open() && bind_name(server, registration_.grpc_peer());
   }
 
   void start() {
@@ -177,12 +165,25 @@ class Relay : public std::enable_shared_from_this<Relay> {
   asio::steady_timer linger_;
   bool lingering_ = false;
   std::unique_ptr<TlsStream> tls_;
-  std::string name_;
+  ClientRegistration registration_;
   std::string for_server_;  // read and not yet written
   std::string for_client_;
 };
 
 }  // namespace
+
+ClientRegistration::ClientRegistration(RelayedClient client) {
+  std::array<unsigned char, 16> random = {};
+  ensure(RAND_bytes(random.data(), random.size()) == 1, "random bytes, as for the TLS handshake");
+  grpc_peer_ = fmt::format("{}raftd-{:02x}", abstract_scheme, fmt::join(random, ""));
+  const std::lock_guard lock(relayed_clients_mutex);
+  relayed_clients[grpc_peer_] = std::make_shared<const RelayedClient>(std::move(client));
+}
+
+ClientRegistration::~ClientRegistration() {
+  const std::lock_guard lock(relayed_clients_mutex);
+  relayed_clients.erase(grpc_peer_);
+}
 
 bool is_relay(std::string_view grpc_peer) { return grpc_peer.starts_with(abstract_scheme); }
 
@@ -223,9 +224,8 @@ TlsRelays::~TlsRelays() {
 bool TlsRelays::start(int socket, std::unique_ptr<TlsStream> tls, int local, RelayedClient client) {
   asio::io_context& context = workers_.front().context;
   workers_.splice(workers_.end(), workers_, workers_.begin());
-  const std::string name = bind_random_name(local);
-  auto relay = std::make_shared<Relay>(context, std::move(tls), name, std::move(client));
-  if (!relay->assign(socket, local) || name.empty()) return false;
+  auto relay = std::make_shared<Relay>(context, std::move(tls), std::move(client));
+  if (!relay->assign(socket, local)) return false;
   asio::post(context, [started = std::move(relay)] { started->start(); });
   return true;
 }

@@ -23,9 +23,15 @@ struct TlsStream::SocketBio {
   static int read(BIO* bio, char* buffer, int size) {
     TlsStream& stream = owner(bio);
     BIO_clear_retry_flags(bio);
-    if (stream.reads_left_-- <= 0) {
+    Buffers* const buffers = stream.buffers_;
+    if (stream.reads_left_-- <= 0 || (buffers != nullptr && buffers->input.empty())) {
       BIO_set_retry_read(bio);
       return -1;
+    }
+    if (buffers != nullptr) {
+      const std::size_t copied = buffers->input.copy(buffer, static_cast<std::size_t>(size));
+      buffers->input.remove_prefix(copied);
+      return static_cast<int>(copied);
     }
     const ssize_t count =
         ::recv(stream.socket_, buffer, static_cast<std::size_t>(size), MSG_DONTWAIT);
@@ -36,6 +42,10 @@ struct TlsStream::SocketBio {
 
   static int write(BIO* bio, const char* bytes, int size) {
     BIO_clear_retry_flags(bio);
+    if (Buffers* const buffers = owner(bio).buffers_) {
+      buffers->output.append(bytes, static_cast<std::size_t>(size));
+      return size;
+    }
     const ssize_t count = ::send(owner(bio).socket_, bytes, static_cast<std::size_t>(size),
                                  MSG_DONTWAIT | MSG_NOSIGNAL);
     if (count < 0 && would_block()) BIO_set_retry_write(bio);
