@@ -5,6 +5,7 @@ beyond a limit gets an error and a log line.
     connection_limits_test.py RAFTD
 """
 
+import concurrent.futures
 import contextlib
 import json
 import os
@@ -13,6 +14,7 @@ import resource
 import ssl
 import struct
 import sys
+import threading
 import time
 import unittest
 
@@ -238,7 +240,7 @@ class RelayedTls(Tls):
 
 
 class Threads(SingleMember):
-    """gRPC's own callback threads would sleep for 100 ms after each idle second."""
+    """raftd replaces gRPC's callback threads, and a busy one does not hold up other clients."""
 
     @unittest.skipUnless(is_grpc_1_51(), "raftd replaces them only in gRPC 1.51")
     def test_raftd_runs_the_callbacks(self):
@@ -251,6 +253,29 @@ class Threads(SingleMember):
                 names.append((task / "comm").read_text().strip())
         self.assertIn("grpc-callbacks", names)
         self.assertNotIn("nexting_thread", names)
+
+    raw_client = Streams.raw_client
+
+    def test_a_connection_that_never_runs_dry_does_not_block_others(self):
+        self.start()
+        bystander = self.channel()
+        self.put(bystander, b"key")
+        flood = self.raw_client("/etcdserverpb.KV/Range", b"").socket
+        ignored_frames = frame(0xEE, 0, 0) * 1_000_000  # of a type that HTTP/2 does not define
+        done = threading.Event()
+
+        def send():
+            while not done.is_set():
+                flood.sendall(ignored_frames)
+        flood.sendall(ignored_frames)
+        with concurrent.futures.ThreadPoolExecutor(1) as pool:
+            sending = pool.submit(send)
+            try:
+                for _ in range(20):
+                    self.put(bystander, b"key")
+            finally:
+                done.set()
+        sending.result()
 
 
 class LargeMessages(SingleMember):

@@ -8,6 +8,8 @@
 
 #include <algorithm>
 #include <atomic>
+#include <chrono>
+#include <cstdint>
 #include <mutex>
 #include <thread>
 #include <utility>
@@ -17,7 +19,9 @@ namespace raft::service {
 namespace {
 
 std::atomic<grpc_completion_queue*> callback_queue = nullptr;
-thread_local std::vector<std::move_only_function<void()>>* idle_tasks = nullptr;
+thread_local bool on_callback_thread = false;
+std::mutex idle_tasks_mutex;
+std::vector<std::move_only_function<void()>> idle_tasks;  // shared, in case a thread is stuck
 
 void run_callback(void* tag, int success) {
   auto* const callback = static_cast<grpc_completion_queue_functor*>(tag);
@@ -27,8 +31,9 @@ void run_callback(void* tag, int success) {
 }  // namespace
 
 void run_when_idle(std::move_only_function<void()> task) {
-  if (idle_tasks == nullptr) return task();
-  idle_tasks->push_back(std::move(task));
+  if (!on_callback_thread) return task();
+  const std::lock_guard lock(idle_tasks_mutex);
+  idle_tasks.push_back(std::move(task));
 }
 
 void run_with_completion(std::move_only_function<void()> task) {
@@ -55,7 +60,8 @@ class CallbackThreads {
   CallbackThreads() {
     callback_queue = queue_.cq();
     threads_.resize(std::clamp(std::thread::hardware_concurrency() / 2, 1U, 16U));
-    for (std::jthread& thread : threads_) thread = std::jthread([this] { run(); });
+    for (std::jthread& thread : threads_) thread = std::jthread([this] { work(); });
+    threads_.emplace_back([this] { stand_by(); });
   }
   ~CallbackThreads() {
     callback_queue = nullptr;
@@ -68,18 +74,45 @@ class CallbackThreads {
   static constexpr int max_events_before_idle_tasks = 64;
   // A poll handles one socket, and may yield no event although other sockets are ready.
   static constexpr int empty_polls_until_idle = 2;
+  static constexpr std::chrono::milliseconds standby_delay{10};
 
-  void run() {
+  void work() {
     ::pthread_setname_np(::pthread_self(), "grpc-callbacks");
-    std::vector<std::move_only_function<void()>> tasks;
-    idle_tasks = &tasks;
-    while (poll(gpr_inf_future(GPR_CLOCK_MONOTONIC)) != GRPC_QUEUE_SHUTDOWN) {
-      while (!tasks.empty()) {
-        run_ready_events();
-        for (auto& task : std::exchange(tasks, {})) task();
+    on_callback_thread = true;
+    while (turn()) ++turns_;
+  }
+
+  // gRPC reads a socket until it is empty, so one client can keep a thread to itself. This thread
+  // works only while the others make no progress, because they are either stuck or idle.
+  void stand_by() {
+    ::pthread_setname_np(::pthread_self(), "grpc-standby");
+    on_callback_thread = true;
+    while (true) {
+      const std::uint64_t seen = turns_;
+      std::this_thread::sleep_for(standby_delay);
+      if (turns_ == seen) run_idle_tasks();
+      while (turns_ == seen) {
+        if (!turn()) return;
       }
     }
-    idle_tasks = nullptr;
+  }
+
+  // Returns false once the queue has shut down.
+  bool turn() {
+    if (poll(gpr_inf_future(GPR_CLOCK_MONOTONIC)) == GRPC_QUEUE_SHUTDOWN) return false;
+    run_idle_tasks();
+    return true;
+  }
+
+  void run_idle_tasks() {
+    std::unique_lock lock(idle_tasks_mutex);
+    if (idle_tasks.empty()) return;
+    lock.unlock();
+    run_ready_events();
+    lock.lock();
+    auto tasks = std::exchange(idle_tasks, {});
+    lock.unlock();
+    for (auto& task : tasks) task();
   }
 
   void run_ready_events() {
@@ -97,7 +130,8 @@ class CallbackThreads {
   }
 
   grpc::CompletionQueue queue_;
-  std::vector<std::jthread> threads_;  // last, so that they stop first
+  std::atomic<std::uint64_t> turns_ = 0;  // not counting those of the standby thread
+  std::vector<std::jthread> threads_;     // last, so that they stop first
 };
 
 std::mutex callback_threads_mutex;  // guards the next two

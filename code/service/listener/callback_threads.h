@@ -2,17 +2,16 @@
 /// @file
 /// The threads that read gRPC's sockets and run its callbacks, and two ways to save wake-ups.
 ///
-/// gRPC 1.51 starts at least two such threads, which wake each other for every event, and sleep for
-/// 100 ms after each idle second. `raftd` therefore starts its own, one for every two cores. With
-/// another version or a static library, gRPC keeps its threads and both functions just run the
-/// task.
+/// gRPC 1.51 starts at least two such threads, which wake each other for every event. `raftd`
+/// therefore starts its own, one for every two cores. With another version or a static library,
+/// gRPC keeps its threads, and both functions just run the task.
 
 #include <functional>
 
 namespace raft::service {
 
-/// On a callback thread, runs `task` once no other event is ready, or after a bounded number of
-/// events. On any other thread, runs it at once.
+/// On a callback thread, defers `task` until no other event is ready, or for a bounded number of
+/// events. Any callback thread may then run it. On other threads, runs it at once.
 void run_when_idle(std::move_only_function<void()> task);
 
 /// Runs `task`, which may start an operation on a call. If that completes at once, its callback
