@@ -10,6 +10,7 @@
 #include <atomic>
 #include <chrono>
 #include <cstdint>
+#include <ctime>
 #include <mutex>
 #include <thread>
 #include <utility>
@@ -55,13 +56,23 @@ void run_with_completion(std::move_only_function<void()> task) {
 namespace raft::service {
 namespace {
 
+std::chrono::nanoseconds cpu_time(clockid_t clock) {
+  timespec time = {};
+  ::clock_gettime(clock, &time);
+  return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
+}
+
 class CallbackThreads {
  public:
   CallbackThreads() {
     callback_queue = queue_.cq();
     threads_.resize(std::clamp(std::thread::hardware_concurrency() / 2, 1U, 16U));
-    for (std::jthread& thread : threads_) thread = std::jthread([this] { work(); });
-    threads_.emplace_back([this] { stand_by(); });
+    std::vector<clockid_t> clocks;
+    for (std::jthread& thread : threads_) {
+      thread = std::jthread([this] { work(); });
+      ::pthread_getcpuclockid(thread.native_handle(), &clocks.emplace_back());
+    }
+    threads_.emplace_back([this, clocks] { stand_by(clocks); });
   }
   ~CallbackThreads() {
     callback_queue = nullptr;
@@ -74,7 +85,8 @@ class CallbackThreads {
   static constexpr int max_events_before_idle_tasks = 64;
   // A poll handles one socket, and may yield no event although other sockets are ready.
   static constexpr int empty_polls_until_idle = 2;
-  static constexpr std::chrono::milliseconds standby_delay{10};
+  static constexpr std::chrono::milliseconds standby_interval{10};
+  static constexpr int overload_percent = 67;  // of one core for each worker
 
   void work() {
     ::pthread_setname_np(::pthread_self(), "grpc-callbacks");
@@ -82,18 +94,30 @@ class CallbackThreads {
     while (turn()) ++turns_;
   }
 
-  // gRPC reads a socket until it is empty, so one client can keep a thread to itself. This thread
-  // works only while the others make no progress, because they are either stuck or idle.
-  void stand_by() {
+  // This thread works only while the others are overloaded or make no progress. They may be idle,
+  // or stuck: gRPC reads a socket until it is empty, so one client can keep a thread to itself.
+  void stand_by(const std::vector<clockid_t>& workers) {
     ::pthread_setname_np(::pthread_self(), "grpc-standby");
     on_callback_thread = true;
-    while (true) {
-      const std::uint64_t seen = turns_;
-      std::this_thread::sleep_for(standby_delay);
-      if (turns_ == seen) run_idle_tasks();
-      while (turns_ == seen) {
-        if (!turn()) return;
+    const auto total_cpu_time = [&] {
+      std::chrono::nanoseconds total = cpu_time(CLOCK_THREAD_CPUTIME_ID);
+      for (const clockid_t worker : workers) total += cpu_time(worker);
+      return total;
+    };
+    for (bool needed = false;;) {
+      const std::uint64_t turns = turns_;
+      const auto cpu = total_cpu_time();
+      const auto start = std::chrono::steady_clock::now();
+      if (needed) {
+        run_idle_tasks();
+        while (std::chrono::steady_clock::now() < start + standby_interval) {
+          if (!turn()) return;
+        }
+      } else {
+        std::this_thread::sleep_for(standby_interval);
       }
+      const auto available = (std::chrono::steady_clock::now() - start) * std::ssize(workers);
+      needed = turns_ == turns || (total_cpu_time() - cpu) * 100 > available * overload_percent;
     }
   }
 

@@ -3,8 +3,8 @@
 /// The threads that read gRPC's sockets and run its callbacks, and two ways to save wake-ups.
 ///
 /// gRPC 1.51 starts at least two such threads, which wake each other for every event. `raftd`
-/// therefore starts its own, one for every two cores. With another version or a static library,
-/// gRPC keeps its threads, and both functions just run the task.
+/// therefore starts its own, one for every two cores, and one that helps when needed. With another
+/// version or a static library, gRPC keeps its threads, and both functions just run the task.
 
 #include <functional>
 

@@ -41,6 +41,11 @@ member::RequestContext Backend::context_of(const CallContext& call) {
 
 void Backend::submit(const CallContext& call, member::Request request, member::Callback callback) {
   member::RequestContext context = context_of(call);
+  // A serializable read has no Raft round to share.
+  const auto* const read = std::get_if<member::ReadRequest>(&request);
+  if (read != nullptr && read->serializable) {
+    return runtime_.submit(std::move(request), std::move(context), std::move(callback));
+  }
   std::unique_lock lock(batch_mutex_);
   batch_.push_back({std::move(request), std::move(context), std::move(callback)});
   if (batch_.size() > 1) return;
