@@ -250,7 +250,7 @@ class Threads(SingleMember):
         names = []
         for task in tasks.iterdir():
             with contextlib.suppress(OSError):  # the thread has ended
-                names.append((task / "comm").read_text().strip())
+                names.append((task / "comm").read_text(encoding="utf-8").strip())
         self.assertIn("grpc-callbacks", names)
         self.assertNotIn("nexting_thread", names)
 

@@ -113,6 +113,7 @@ long syscall(long number, ...) {
   if (number == SYS_futex && (with[1] & FUTEX_CLOCK_REALTIME) && with[3]) {
     until = *(struct timespec*)with[3];
     until.tv_sec -= knobs->seconds_ahead;
+    if (until.tv_sec < 0) until.tv_sec = 0;  // a deadline long past must stay valid
     with[3] = (long)&until;
   }
   return real(number, with[0], with[1], with[2], with[3], with[4], with[5]);

@@ -24,7 +24,7 @@
 #include "service/listener/client_call.h"
 #include "service/listener/connection_router.h"
 #include "service/listener/header_probe.h"
-#include "service/listener/tls_endpoint.h"
+#include "service/tls/tls_endpoint.h"
 #include "service/tls/tls_policy.h"
 #include "service/tls/tls_relay.h"
 

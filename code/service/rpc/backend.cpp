@@ -3,7 +3,7 @@
 #include <chrono>
 #include <variant>
 
-#include "service/listener/callback_threads.h"
+#include "service/rpc/callback_threads.h"
 #include "service/tls/tls_relay.h"
 
 namespace raft::service {

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "net/event_loop.h"
-#include "service/listener/callback_threads.h"
+#include "service/rpc/callback_threads.h"
 
 namespace raft::service {
 

@@ -2,7 +2,7 @@
 /// @file
 /// Copies bytes between a client's TLS connection and a Unix socket that gRPC serves as plaintext.
 /// gRPC's own TLS cannot validate a reload, check a whole chain or report a rejected client.
-/// Where it works, service/listener/tls_endpoint.h takes the place of a relay.
+/// Where it works, service/tls/tls_endpoint.h takes the place of a relay.
 
 #include <boost/asio/ip/tcp.hpp>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "service/listener/callback_threads.h"
+#include "service/rpc/callback_threads.h"
 
 #include <grpc/grpc.h>
 #include <grpc/support/time.h>

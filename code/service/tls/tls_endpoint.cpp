@@ -1,4 +1,4 @@
-#include "service/listener/tls_endpoint.h"
+#include "service/tls/tls_endpoint.h"
 
 #include <absl/strings/string_view.h>
 #include <dlfcn.h>
