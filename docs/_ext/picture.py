@@ -82,7 +82,7 @@ class Picture(SphinxDirective):
 
     def ballots(self, file):
         self.env.note_dependency(str(ROOT / file))
-        program = f"g++ -std=c++20 -O1 {file} -o build/paxos && build/paxos"
+        program = f"g++ -std=c++20 {file} -o build/paxos && build/paxos"
         return ballots.drawn(printed(program, self.config.raft_program)[1])
 
     def curve(self, file):

@@ -5,6 +5,8 @@ from collections.abc import Callable
 from typing import Any
 
 import sphinx
+from docutils import nodes
+from sphinx import addnodes
 from sphinx.application import Sphinx
 from sphinx.domains import cpp
 
@@ -67,9 +69,37 @@ def speed_up_cpp_comparisons() -> None:
     setattr(cpp.ASTIdentifier, "__eq__", same_name)
 
 
+def titles_only(toc: nodes.Element) -> nodes.Element:
+    """A page's table of contents without its sections and declarations."""
+    toc = toc.deepcopy()
+    for item in toc.children:
+        if len(item) > 1:
+            item[1][:] = list(item.findall(addnodes.toctree))
+    return toc
+
+
+def speed_up_sidebar(app: Sphinx, env: Any) -> None:
+    """For each page's sidebar, Sphinx copies every page's contents and then keeps the titles."""
+    builder: Any = app.builder
+    if builder.name != "html":
+        return
+    sidebar, whole = builder._get_local_toctree, env.tocs
+    titles = {page: titles_only(toc) for page, toc in whole.items()}
+
+    def sidebar_from_titles(*args: Any, **kwargs: Any) -> Any:
+        env.tocs = titles if kwargs.get("titles_only") else whole
+        try:
+            return sidebar(*args, **kwargs)
+        finally:
+            env.tocs = whole
+
+    builder._get_local_toctree = sidebar_from_titles
+
+
 def setup(app: Sphinx) -> dict[str, Any]:
     gc.set_threshold(ALLOCATIONS_PER_COLLECTION)
     if sphinx.version_info[0] == 5:  # These replace internals, so they are tied to one version.
         speed_up_cpp_comparisons()
         app.connect("env-updated", cache_cpp_lookups)
+        app.connect("env-updated", speed_up_sidebar)
     return {"parallel_read_safe": True, "parallel_write_safe": True}
