@@ -41,6 +41,10 @@ list(FILTER SOURCES EXCLUDE REGEX
 # Small rather than fast: it is sent to every reader, and a run takes milliseconds either way.
 # Indexes have 64 bits and addresses 32 here; a log that is in memory is not longer than memory.
 list(FILTER SOURCES EXCLUDE REGEX "/face[.]cpp$")
+# In a shared unit, a using-directive in bugs/ would make names in later files ambiguous.
+file(GLOB BUGS ${CODE}/bugs/*.cpp)
+list(REMOVE_ITEM SOURCES ${BUGS})
+list(APPEND SOURCES ${BUGS})
 add_library(simulator OBJECT ${SOURCES})
 # Each group of files is compiled as one, so that they share their template instantiations.
 set_target_properties(simulator PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
@@ -49,8 +53,7 @@ function(unity_group name) # unity_group(NAME REGEX); a later group takes files 
   list(FILTER files INCLUDE REGEX "/[.][.]/[.][.]/(${ARGN})")
   set_source_files_properties(${files} PROPERTIES UNITY_GROUP ${name})
 endfunction()
-unity_group(stage "invariants|simulation")
-unity_group(nodes "bugs|simulation/(chapter_nodes|dynamic_|part_types)")
+unity_group(stage "invariants|simulation|bugs")
 unity_group(plain "plain_host")
 unity_group(text "text|trace|rendering|scenario|tutor|playground")
 unity_group(base "core|background|clients|storage|linearizability|simulation/liveness_demand")
