@@ -65,11 +65,7 @@ class TlsProtector : public FrameProtector {
   static int protect(FrameProtector* base, const char* in, std::size_t* in_size, char* out,
                      std::size_t* out_size) {
     TlsProtector& self = from(base);
-    const std::size_t room = record_bytes - self.plaintext_.size();
-    const std::string_view taken =
-        std::string_view(in, *in_size).substr(0, self.ciphertext_.output.empty() ? room : 0);
-    *in_size = taken.size();
-    self.plaintext_ += taken;
+    *in_size = self.ciphertext_.output.empty() ? self.append_plaintext({in, *in_size}) : 0;
     if (self.plaintext_.size() == record_bytes && !self.encrypt()) return data_corrupted;
     *out_size = self.take_output({out, *out_size});
     return ok;
@@ -101,9 +97,16 @@ class TlsProtector : public FrameProtector {
     return result.status == TlsStream::Status::failed ? data_corrupted : ok;
   }
 
-  static void destroy(FrameProtector* base) { delete &from(base); }
+  static void destroy_protector(FrameProtector* base) { delete &from(base); }
 
-  static constexpr Functions table = {protect, flush, unprotect, destroy};
+  static constexpr Functions table = {protect, flush, unprotect, destroy_protector};
+
+  // Returns how many bytes fit in the current record.
+  std::size_t append_plaintext(std::string_view bytes) {
+    const std::string_view taken = bytes.substr(0, record_bytes - plaintext_.size());
+    plaintext_ += taken;
+    return taken.size();
+  }
 
   bool encrypt() {
     if (!plaintext_.empty() && tls_->write(plaintext_).bytes != plaintext_.size()) return false;

@@ -2,6 +2,7 @@
 // instrumented, so every call would otherwise look like a race. These definitions wrap the
 // library's own, and are linked into raftd only in the tsan preset.
 
+#include <absl/status/status.h>
 #include <absl/synchronization/mutex.h>
 #include <dlfcn.h>
 #include <google/protobuf/descriptor.pb.h>
@@ -9,6 +10,7 @@
 #include <grpcpp/support/server_callback.h>
 
 #include <cstddef>
+#include <utility>
 
 // From <sanitizer/tsan_interface.h>, which clang-tidy's package lacks.
 extern "C" void __tsan_acquire(void* address);  // NOLINT(bugprone-reserved-identifier)
@@ -52,6 +54,16 @@ grpc_call_error grpc_call_start_batch(grpc_call* call, const grpc_op* ops, std::
   static const auto start = wrapped<decltype(grpc_call_start_batch)>();
   __tsan_release(tag);
   return start(call, ops, nops, tag, reserved);
+}
+
+// So does the work that completes it, such as creating the context of a new call.
+struct grpc_cq_completion;
+void grpc_cq_end_op(grpc_completion_queue* cq, void* tag, absl::Status error,
+                    void (*done)(void*, grpc_cq_completion*), void* done_arg,
+                    grpc_cq_completion* storage, bool internal) {
+  static const auto end = wrapped<decltype(grpc_cq_end_op)>();
+  __tsan_release(tag);
+  end(cq, tag, std::move(error), done, done_arg, storage, internal);
 }
 
 grpc_event grpc_completion_queue_next(grpc_completion_queue* cq, gpr_timespec deadline,
