@@ -15,6 +15,8 @@
 // From <sanitizer/tsan_interface.h>, which clang-tidy's package lacks.
 extern "C" void __tsan_acquire(void* address);  // NOLINT(bugprone-reserved-identifier)
 extern "C" void __tsan_release(void* address);  // NOLINT(bugprone-reserved-identifier)
+// NOLINTNEXTLINE(bugprone-reserved-identifier)
+extern "C" void __sanitizer_syscall_pre_impl_close(long fd);
 
 namespace {
 
@@ -79,6 +81,15 @@ int grpc_completion_queue_thread_local_cache_flush(grpc_completion_queue* cq, vo
   const int found = flush(cq, tag, ok);
   if (found != 0) __tsan_acquire(*tag);
   return found;
+}
+
+// gRPC will close this socket unnoticed. Forget its number now, or the next file that gets the same
+// number would seem to race with our earlier use of the socket.
+struct grpc_fd;
+grpc_fd* grpc_fd_create(int fd, const char* name, bool track_errors) {
+  static const auto create = wrapped<decltype(grpc_fd_create)>();
+  __sanitizer_syscall_pre_impl_close(fd);
+  return create(fd, name, track_errors);
 }
 
 // A call's callbacks happen before its OnDone, also if the library drops the last reference.
