@@ -38,7 +38,8 @@ void Lessor::update() {
   expiries_ = store::LeaseDeadlines(core_.store().leases(), core_.now.monotonic);
   for (const store::Lease& lease : core_.store().leases().all()) {
     timers_[lease.id] = {.started = core_.now.monotonic,
-                         .checkpoint = lease.remaining != 0 ? ++last_checkpoint_ : 0};
+                         .checkpoint = lease.remaining != 0 ? ++last_checkpoint_ : 0,
+                         .checkpointed = lease.remaining};
     // Checkpoint early, so that even a short-lived leader uses up some of the lease.
     schedule_checkpoint(lease.id, seconds(1));
   }
@@ -76,8 +77,11 @@ void Lessor::answer(const LeaderCall& call, const QueryLease& query) {
   const store::Lease* const lease = core_.store().leases().find(query.lease);
   if (!query.renew) {
     if (lease == nullptr) return reply(call, -1);
-    const auto left = *expiries_.deadline(lease->id) - core_.now.monotonic;
-    return reply(call, std::max(std::chrono::floor<seconds>(left), seconds(0)).count());
+    auto left = std::chrono::floor<seconds>(*expiries_.deadline(lease->id) - core_.now.monotonic);
+    // A renewal survives a change of leader only after it has cleared the checkpoint.
+    const Timer& timer = timers_.at(lease->id);
+    if (timer.checkpoint != 0) left = std::min(left, seconds(timer.checkpointed));
+    return reply(call, std::max(left, seconds(0)).count());
   }
   const security::Guard guard(query.caller, core_.users(), core_.store().leases());
   if (const auto error = guard.objection_to_keys_of(query.lease, security::Access::write)) {
@@ -167,6 +171,7 @@ void Lessor::write_checkpoints(const std::set<store::LeaseId>& except) {
     schedule_checkpoint(id, std::chrono::floor<seconds>(now - timer.started));
     const std::int64_t remaining = *expiries_.remaining(id, now);
     if (remaining == 0) continue;
+    if (timer.checkpoint == 0 || remaining < timer.checkpointed) timer.checkpointed = remaining;
     timer.checkpoint = ++last_checkpoint_;
     checkpoint.remaining.push_back({id, remaining});
     if (checkpoint.remaining.size() == max_checkpoints_per_poll) break;

@@ -42,6 +42,8 @@ class Lessor {
   struct Timer {
     std::chrono::milliseconds started{0};
     std::uint64_t checkpoint = 0;  // the latest that may be in the log; 0: none, or cleared
+    // While `checkpoint` is set, the fewest seconds that a new leader might give the lease.
+    std::int64_t checkpointed = 0;
     bool revoking = false;
     std::vector<std::pair<LeaderCall, QueryLease>> waiting = {};  // for the revocation
   };
