@@ -2,7 +2,7 @@
 """Prometheus scrapes raftd and evaluates the shipped rules, unchanged, while faults occur.
 
 `./learn test prometheus` unpacks Debian's Prometheus into build/tools/prometheus. The rules wait
-for up to two minutes before they fire, so this test takes several minutes.
+for up to two minutes before they fire, so the cases run at the same time, each in its own process.
 
     alerts_test.py RAFTD [TEST]
 """
@@ -211,5 +211,16 @@ class Alerts(unittest.TestCase):
         self.wait_until_firing("RaftdSlowPeer", self.instances)
 
 
+def run_all_cases():
+    cases = [subprocess.Popen([sys.executable, "-B", *sys.argv, f"Alerts.{name}"],
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8")
+             for name in unittest.defaultTestLoader.getTestCaseNames(Alerts)]
+    for case in cases:
+        print(case.communicate()[0], flush=True)
+    return any(case.returncode for case in cases)
+
+
 if __name__ == "__main__":
+    if sys.argv[2:] in ([], ["-v"]):
+        sys.exit(run_all_cases())
     unittest.main(argv=[sys.argv[0], *sys.argv[2:]])
