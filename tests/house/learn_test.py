@@ -501,6 +501,27 @@ class SmallHouse(unittest.TestCase):
             done = self.learn("1", typed=".ci/run")
             self.assertEqual((done.stdout.splitlines()[-1], done.returncode), (total, code))
 
+    def test_ci_runs_a_background_area_beside_the_others_and_reports_its_failure(self):
+        shutil.copytree(LEARN.parent / ".ci", self.root / ".ci")
+        os.mkfifo(self.root / "pipe")  # opening it blocks until both areas run
+        (self.root / "tests/runner/tiers.toml").write_text("""
+            [default]
+            description = "passes"
+            command = ["true"]
+            [writer]
+            description = "waits for the reader"
+            rotation = 1
+            command = ["timeout", "60", "sh", "-c", "echo hello >pipe"]
+            [reader]
+            description = "waits for the writer, then fails late"
+            background = true
+            command = ["timeout", "60", "sh", "-c", "echo $(cat pipe) at $(nice); sleep 2; false"]
+            """, encoding="utf-8")
+        done = self.learn("1", typed=".ci/run")
+        self.assertIn("hello at 19", done.stdout)
+        self.assertEqual((done.stdout.splitlines()[-1], done.returncode),
+                         ("2 passed, 1 failed, 0 skipped", 1))
+
     def test_the_commit_chooses_the_group_that_ci_runs(self):
         shutil.copytree(LEARN.parent / ".ci", self.root / ".ci")
         for commit, total in (("a0", "2 passed, 0 failed"), ("a1", "2 passed, 1 failed")):

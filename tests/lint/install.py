@@ -1,5 +1,6 @@
 """Installs the linters and type checkers that are missing."""
 
+import fcntl
 import json
 import os
 import shutil
@@ -33,8 +34,13 @@ def install_debian_packages() -> None:
     print("Installing Debian packages:", *missing, flush=True)
     apt_get = [*sudo, "env", "DEBIAN_FRONTEND=noninteractive",
                "apt-get", "-o", "DPkg::Lock::Timeout=600"]
-    output([*apt_get, "update"], HERE)
-    output([*apt_get, *install], HERE)
+    checkout = os.open(HERE.parents[1], os.O_RDONLY)
+    try:
+        fcntl.flock(checkout, fcntl.LOCK_EX)  # ./learn holds this lock while it runs apt-get
+        output([*apt_get, "update"], HERE)
+        output([*apt_get, *install], HERE)
+    finally:
+        os.close(checkout)
 
 
 def install_npm_packages() -> None:

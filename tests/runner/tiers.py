@@ -27,6 +27,7 @@ class Area:
     name: str
     description: str
     ci: bool = False
+    background: bool = False
     rotation: int = 0
     includes: Sequence[str] = ()
     needs: Sequence[str] = ()

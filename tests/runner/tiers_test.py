@@ -96,11 +96,19 @@ class RealTable(unittest.TestCase):
 
     def test_ci_runs_every_area_for_at_least_one_commit_in_six(self) -> None:
         runs: Counter[str] = Counter()
+        always = rotation.background_areas(self.table)
         for number in range(3000):
             commit = hashlib.sha1(str(number).encode()).hexdigest()
             names = rotation.ci_areas(self.table, rotation.group_of_commit(self.table, commit))
-            runs.update(area.name for area in self.table.select(["default", *names]))
+            runs.update(area.name for area in self.table.select(["default", *always, *names]))
         self.assertEqual([name for name in self.table.areas if runs[name] < 450], [])
+
+    def test_a_background_area_is_one_command_that_can_follow_the_default_area(self) -> None:
+        for name in rotation.background_areas(self.table):
+            area = self.table.areas[name]
+            self.assertEqual(area, Area(name, area.description, background=True, needs=area.needs,
+                                        command=area.command))
+            self.assertLessEqual(set(area.needs), set(self.table.areas["default"].needs), name)
 
     def test_every_area_checks_something(self) -> None:
         for area in self.table.areas.values():
