@@ -22,7 +22,8 @@ DIAGNOSTIC = re.compile(r"^(?=\S.*:\d+:\d+: (?:warning|error): )", re.MULTILINE)
 ENTRY_POINT = re.compile(rb"int (main|LLVMFuzzerTestOneInput)\(")
 COMPILE_ERROR = "[clang-diagnostic-error]"
 # With its default limit of 225,000 nodes per function, the analyzer takes minutes on one test file.
-ANALYZER_LIMIT = ("-Xclang", "-analyzer-config", "-Xclang", "max-nodes=10000")
+# In shallow mode it follows only calls of small functions, which makes it about four times faster.
+ANALYZER_LIMIT = ("-Xclang", "-analyzer-config", "-Xclang", "mode=shallow,max-nodes=10000")
 # A forwarding header declares nothing, so only these checks can apply to it.
 INCLUDE_CHECKS = "--checks=-*,bugprone-suspicious-include,readability-duplicate-include"
 # A folder with this many new sources gets a unit of its own. Names clash between such folders, and
