@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/ensure.h"
 #include "own_host.h"
 #include "plain_host/steps.h"
 #include "simulation/cloned.h"
@@ -24,7 +25,7 @@ class PlainAsReader {
   PlainAsReader(const Setup& setup, const Saved& saved) : host_(plain_node->make(setup)) {
     Effects effects;
     Occurrences occurrences;
-    host_->restore(saved, effects, occurrences);
+    ensure(host_->restore(saved, effects, occurrences), "the plain Raft accepts its saved state");
     state_.log = host_->log();
     copy_view();
     first_start_ = saved.term_and_vote.current_term == Term{};
