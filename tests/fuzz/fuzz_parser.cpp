@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/ensure.h"
+#include "scenario/blocks.h"
 #include "scenario/completion.h"
 #include "scenario/scenario.h"
 
@@ -32,6 +33,8 @@ void check(const raft::Diagnostic& error, std::string_view text) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string_view text(reinterpret_cast<const char*>(data), size);
+  // Nested repeats expand to thousands of lines, which are too slow to parse under the sanitizers.
+  if (raft::written_out(text, "fuzz").lines.size() > 500) return 0;
   const auto scenario = raft::parse_scenario(text, "fuzz");
   if (!scenario) {
     raft::ensure(!scenario.error().empty() && scenario.error().size() <= 20, "1 to 20 mistakes");
