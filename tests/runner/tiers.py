@@ -37,6 +37,7 @@ class Area:
     documents: Sequence[str] = ()
     tests: Sequence[str] = ()
     catch_all: bool = False
+    omits: Sequence[str] = ()
     command: Sequence[str] = ()
 
     def lists(self, test: str) -> bool:
@@ -99,9 +100,11 @@ class Table:
 
     def runs(self, area: Area, test: str) -> bool:
         if area.catch_all:
-            return not any(other.lists(test) for other in self.in_preset(area.preset))
+            return not (matches(test.removesuffix(NOT_BUILT), area.omits)
+                        or any(other.lists(test) for other in self.in_preset(area.preset)))
         return area.lists(test)
 
     def is_reserved(self, preset: str, target: str) -> bool:
-        """Whether an area lists the target as a program that only it needs."""
-        return any(matches(target, area.programs) for area in self.in_preset(preset))
+        """Whether the preset's catch-all area must not build the target."""
+        return any(matches(target, [*area.programs, *area.omits])
+                   for area in self.in_preset(preset))

@@ -51,6 +51,14 @@ class Selection(unittest.TestCase):
         self.assertTrue(TABLE.is_reserved("release", "disk-tests"))
         self.assertFalse(TABLE.is_reserved("release", "raft"))
 
+    def test_a_catch_all_area_neither_builds_nor_runs_what_it_omits(self) -> None:
+        area = Area("all", "", catch_all=True, omits=["wal-tests", "wal.*"])
+        table = Table([area])
+        tests = ["wal.long", "wal-tests_NOT_BUILT", "disk.full"]
+        self.assertEqual([test for test in tests if table.runs(area, test)], ["disk.full"])
+        self.assertTrue(table.is_reserved("release", "wal-tests"))
+        self.assertFalse(table.is_reserved("release", "disk-tests"))
+
     def test_an_unbuilt_program_belongs_to_the_area_that_builds_it(self) -> None:
         self.assertEqual(areas_of("disk-tests_NOT_BUILT"), ["disk"])
         self.assertEqual(areas_of("core-tests_NOT_BUILT"), ["default"])
