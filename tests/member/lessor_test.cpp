@@ -77,6 +77,18 @@ TEST_F(ALease, KeepsARenewalThatFollowsACheckpointUnderANewLeader) {
   EXPECT_EQ(time_left(), 5);
 }
 
+TEST_F(ALease, DoesNotCountARenewalThatANewLeaderCouldDiscard) {
+  grant(6);
+  run_for(Millis(4200));  // the last checkpoint leaves two seconds
+  for (Host& host : hosts()) slow_disk(host, Millis(500), Millis(500));
+  const Responses renewal = submit(follower(), KeepAliveRequest{7});
+  run_for(Millis(50));
+  EXPECT_EQ(time_left(), 2);
+  ASSERT_TRUE(renewal->empty());
+  ASSERT_TRUE(await(renewal).result);
+  EXPECT_EQ(time_left(), 5);
+}
+
 TEST_F(ALease, IsRenewedByTheNextLeaderIfTheLeaderFreezes) {
   grant(5);
   Host& via = follower();
