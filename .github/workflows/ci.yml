@@ -21,6 +21,8 @@ jobs:
       image: debian:bookworm # the oldest supported compiler; the area gcc14 checks the newer one
       env:
         LANG: C.UTF-8
+        CCACHE_DIR: /ccache
+        CCACHE_MAXSIZE: 2G
       # --init reaps the processes that tests kill, and Chromium needs shared memory. LeakSanitizer
       # uses ptrace. Two storage tests mount a tmpfs, which takes SYS_ADMIN and no AppArmor profile;
       # otherwise they are skipped, and a skip fails the run.
@@ -40,6 +42,11 @@ jobs:
         uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           init-shell: none
+      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: /ccache
+          key: ccache-${{ github.sha }}
+          restore-keys: ccache-
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
