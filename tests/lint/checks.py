@@ -101,3 +101,4 @@ CHECKS = (
     Check("mypy", "python", mypy, includes_tests=False),
     Check("tsc", "javascript", tsc, includes_tests=False),
 )
+ANALYZER = Check("clang-analyzer", "c++", partial(clang_tidy.jobs, analyzer=True))

@@ -22,8 +22,10 @@ DIAGNOSTIC = re.compile(r"^(?=\S.*:\d+:\d+: (?:warning|error): )", re.MULTILINE)
 ENTRY_POINT = re.compile(rb"int (main|LLVMFuzzerTestOneInput)\(")
 COMPILE_ERROR = "[clang-diagnostic-error]"
 # With its default limit of 225,000 nodes per function, the analyzer takes minutes on one test file.
-# In shallow mode it follows only calls of small functions, which makes it about four times faster.
-ANALYZER_LIMIT = ("-Xclang", "-analyzer-config", "-Xclang", "mode=shallow,max-nodes=10000")
+ANALYZER_LIMIT = ("-Xclang", "-analyzer-config", "-Xclang", "max-nodes=10000")
+# The static analyzer takes as long as all the other checks, so it is a separate pass.
+ANALYZER_CHECKS = "--checks=-*,clang-analyzer-*"
+OTHER_CHECKS = "--checks=-clang-analyzer-*"
 # A forwarding header declares nothing, so only these checks can apply to it.
 INCLUDE_CHECKS = "--checks=-*,bugprone-suspicious-include,readability-duplicate-include"
 # A folder with this many new sources gets a unit of its own. Names clash between such folders, and
@@ -71,10 +73,9 @@ def is_forwarding_header(file: Path) -> bool:
                                        for line in file.read_bytes().splitlines())
 
 
-def tidy(root: Path, files: Sequence[Path], checked: Mapping[Path, Flags]) -> str:
+def tidy(root: Path, files: Sequence[Path], checked: Mapping[Path, Flags], checks: str) -> str:
     """Checks `files` as one translation unit. Returns the findings in any `checked` file."""
     flags = dict.fromkeys(flag for file in files for flag in checked[file])
-    checks = [INCLUDE_CHECKS] if all(map(is_forwarding_header, files)) else []
     names = "|".join(re.escape(file.name) for file in checked)
     with tempfile.TemporaryDirectory() as scratch:
         # The analyzer looks into included sources only if the unit's name has "UnifiedSource".
@@ -83,7 +84,7 @@ def tidy(root: Path, files: Sequence[Path], checked: Mapping[Path, Flags]) -> st
                         encoding="utf-8")
         # Programs that use the installed library include "raft/node/node.h".
         Path(scratch, "raft").symlink_to(root / "code")
-        result = run(["clang-tidy-22", "--quiet", f"--config-file={CONFIG}", *checks,
+        result = run(["clang-tidy-22", "--quiet", f"--config-file={CONFIG}", checks,
                       f"--header-filter=/({names})$", unit, "--",
                       "-w", *ANALYZER_LIMIT, *flags, f"-I{scratch}"], root)
         diagnostics = DIAGNOSTIC.split(result.stdout)[1:]
@@ -91,13 +92,14 @@ def tidy(root: Path, files: Sequence[Path], checked: Mapping[Path, Flags]) -> st
             return failure(result)
         if COMPILE_ERROR in result.stdout and len(files) > 1:  # names in two files may clash
             halves = files[:len(files) // 2], files[len(files) // 2:]
-            return "\n".join(tidy(root, half, checked) for half in halves).strip()
+            return "\n".join(tidy(root, half, checked, checks) for half in halves).strip()
         # A compile error counts wherever it is, because it leaves the new file unchecked.
         return "".join(text for text in diagnostics if COMPILE_ERROR in text
                        or (root / re.split(r":\d+:\d+: ", text)[0]).resolve() in checked).strip()
 
 
-def jobs(root: Path, names: Sequence[str], _: Path) -> list[Callable[[], str]]:
+def jobs(root: Path, names: Sequence[str], _: Path,
+         analyzer: bool = False) -> list[Callable[[], str]]:
     database = read_database(root)
     checked = {root / name: flags_for(root / name, database) for name in names}
     units: dict[Hashable, list[Path]] = {}
@@ -108,4 +110,9 @@ def jobs(root: Path, names: Sequence[str], _: Path) -> list[Callable[[], str]]:
         include_path = tuple(flag for flag in flags if flag.startswith("-I"))
         key = file if alone else (include_path, folder, is_forwarding_header(file))
         units.setdefault(key, []).append(file)
-    return [partial(tidy, root, files, checked) for files in units.values()]
+    if analyzer:
+        return [partial(tidy, root, files, checked, ANALYZER_CHECKS) for files in units.values()
+                if any(file.suffix in (".c", ".cpp") for file in files)]
+    return [partial(tidy, root, files, checked,
+                    INCLUDE_CHECKS if is_forwarding_header(files[0]) else OTHER_CHECKS)
+            for files in units.values()]

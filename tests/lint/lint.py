@@ -15,7 +15,7 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from checks import CHECKS
+from checks import ANALYZER, CHECKS, Check
 from commands import LintError, Skipped, failure, run
 from install import HERE, install_debian_packages, install_npm_packages
 from new_files import new_files
@@ -26,14 +26,14 @@ BASELINE = "8a6770fb"
 RELEASES = ("7a99c81", "8a6770fb", "5fd52e7f")
 
 
-def check_files(root: Path, names: Sequence[str]) -> bool:
+def check_files(root: Path, names: Sequence[str], checks: Sequence[Check]) -> bool:
     """Prints the findings and one result line per check. Returns whether the files are clean."""
     clean = True
     with tempfile.TemporaryDirectory() as scratch, \
             ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         try:
             started = []
-            for check in CHECKS:
+            for check in checks:
                 files = [name for name in names if check.applies_to(root, name)]
                 try:
                     jobs = check.jobs(root, files, Path(scratch)) if files else []
@@ -58,11 +58,13 @@ def self_test() -> bool:
     return result.returncode == 0
 
 
-def parse_arguments(arguments: Sequence[str], root: Path) -> tuple[list[str], bool]:
+def parse_arguments(arguments: Sequence[str], root: Path) -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="tests/lint/run", description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("files", nargs="*", type=Path, metavar="FILE",
                         help="check only these files (default: all new files, then the self-test)")
+    parser.add_argument("--analyzer", action="store_true",
+                        help="run clang-tidy's static analyzer instead of the other checks")
     parser.add_argument("--self-test", action="store_true",
                         help="only verify that each check rejects a bad file")
     options = parser.parse_args(arguments)
@@ -71,23 +73,25 @@ def parse_arguments(arguments: Sequence[str], root: Path) -> tuple[list[str], bo
     for file in options.files:
         if not file.is_file() or not file.resolve().is_relative_to(root):
             parser.error(f"{file} is not a file in {root}")
-    return [str(file.resolve().relative_to(root)) for file in options.files], options.self_test
+    return options
 
 
 def main(arguments: Sequence[str], root: Path = ROOT, baseline: str = BASELINE,
          releases: Sequence[str] = RELEASES) -> int:
-    requested, only_self_test = parse_arguments(arguments, root)
+    options = parse_arguments(arguments, root)
+    requested = [str(file.resolve().relative_to(root)) for file in options.files]
     try:
         install_debian_packages()
         install_npm_packages()
-        if only_self_test:
+        if options.self_test:
             return 0 if self_test() else 1
         new = new_files(root, baseline, releases)
         for name in requested:
             if name not in new:
                 print(f"{name}: not checked, because it is exempt or ignored by Git")
-        clean = check_files(root, [name for name in new if name in requested or not requested])
-        return 0 if (requested or self_test()) and clean else 1
+        clean = check_files(root, [name for name in new if name in requested or not requested],
+                            [ANALYZER] if options.analyzer else CHECKS)
+        return 0 if (requested or options.analyzer or self_test()) and clean else 1
     except LintError as error:
         print(f"tests/lint/run: {error}", file=sys.stderr)
         return 1

@@ -25,7 +25,6 @@ BAD = {
     "code/spacing.cpp": ("clang-format", "int   one() { return 1; }\n"),
     "code/null.cpp": ("clang-tidy", UNTIDY),
     "code/null.h": ("clang-tidy", UNTIDY),
-    "code/divide.cpp": ("clang-tidy", "int divide(int n) { return n == 0 ? 1 / n : 0; }\n"),
     "code/twice.h": ("clang-tidy", '#include "old.h"\n// Again.\n#include "old.h"\n'),
     "code/dangling.h": ("clang-tidy", '#include "absent.h"\n'),
     "tests/null_test.cpp": ("clang-tidy", UNTIDY),
@@ -109,12 +108,12 @@ class Checks(RepositoryTest):
                     "build/compile_commands.json": json.dumps(
                         [{"directory": str(self.root), "file": unity, "command": command}])})
 
-    def lint(self, names):
+    def lint(self, names, *options):
         printed = io.StringIO()
         with contextlib.redirect_stdout(printed), contextlib.redirect_stderr(printed):
             try:
-                status = lint.main([str(self.root / name) for name in names], self.root,
-                                   self.baseline, [])
+                status = lint.main([*options, *(str(self.root / name) for name in names)],
+                                   self.root, self.baseline, [])
             except SystemExit as usage_error:
                 status = usage_error.code
         return status, printed.getvalue()
@@ -137,10 +136,13 @@ class Checks(RepositoryTest):
 
     def test_clang_tidy_rejects_files_that_share_a_translation_unit(self):
         names = ["code/divide.cpp", "code/null.h"]
-        self.write({name: BAD[name][1] for name in names})
-        printed = self.lint(names)[1]
-        self.assertRegex(printed, "code/divide.cpp.*clang-analyzer-core.DivideZero")
-        self.assertRegex(printed, "code/null.h.*modernize-use-nullptr")
+        self.write(dict(zip(names, ["int divide(int n) { return n == 0 ? 1 / n : 0; }\n", UNTIDY])))
+        for options, finding in (([], ("code/null.h", "modernize-use-nullptr")),
+                                 (["--analyzer"],
+                                  ("code/divide.cpp", "clang-analyzer-core.DivideZero"))):
+            status, printed = self.lint(names, *options)
+            self.assertEqual(status, 1)
+            self.assertEqual(re.findall(r"(code/\S+?):.*error: .*\[([\w.-]+)", printed), [finding])
 
     @unittest.skipUnless(shutil.which("actionlint") or shutil.which("micromamba"), "no actionlint")
     def test_actionlint_rejects_bad_workflows(self):
