@@ -57,8 +57,8 @@ root=$(mktemp -d "$clean_root.XXXXXX")
 trap 'rm -rf --one-file-system "$root"' EXIT
 cp -a "$clean_root/." "$root"
 mkdir "$root/srv/test"
-cp -r "${files[@]}" tests/package/installed_test.py tests/package/outside examples/counter \
-  "$root/srv/test"
+cp -r "${files[@]}" tests/package/outside examples/counter "$root/srv/test"
+cp --parents tests/package/installed_test.py tests/own_raft_pipe/election.py "$root/srv/test"
 chmod -R a+rX "$root/srv/test"
 
 as_root() { run_in_root "$root" /srv/test DEBIAN_FRONTEND=noninteractive "$@"; }
@@ -72,7 +72,7 @@ apt_get() { # shows its output only if it fails
 test_programs() {
   if as_reader sh -c 'command -v c++ cmake'; then fail "the clean root has a compiler"; fi
   [[ -z $(find "$root/etc" "$root/var/lib" -name '*raftd*') ]] || fail "raftd was set up"
-  as_reader python3 -B /srv/test/installed_test.py -v
+  as_reader python3 -B /srv/test/tests/package/installed_test.py -v
 }
 
 test_library() {
