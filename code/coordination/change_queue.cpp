@@ -16,6 +16,10 @@ bool ChangeQueue::can_start() const {
 
 void ChangeQueue::poll() {
   if (queue_.empty()) return;
+  if (queue_.front().started_from) {
+    if (!await_entry(queue_.front())) return;
+    queue_.pop_front();
+  }
   std::erase_if(queue_, [](const Queued& queued) {
     if (queued.request->is_live()) return false;
     queued.request->dropped();
@@ -29,7 +33,7 @@ void ChangeQueue::poll() {
   }
 }
 
-// Returns whether the change has been started or rejected.
+// Returns whether the change has been rejected.
 bool ChangeQueue::advance(Queued& queued) {
   const auto reject = [&](ChangeError error) {
     queued.request->reject(error);
@@ -54,8 +58,19 @@ bool ChangeQueue::advance(Queued& queued) {
     successor_.start();
     return false;
   }
+  const LogIndex previous = server_.configuration_index();
   if (!server_.reconfigure(plan->next)) return false;
+  queued.started_from = previous;
   queued.request->started();
+  return false;
+}
+
+// Returns whether the wait is over. The node appends the entry once every new voter has caught up.
+bool ChangeQueue::await_entry(const Queued& started) {
+  if (server_.configuration_index() != started.started_from) return true;
+  if (!started.request->is_live()) return true;
+  if (!server_.configuration_settled()) return false;
+  started.request->reject(ChangeError::learner_not_ready);
   return true;
 }
 

@@ -17,7 +17,7 @@ namespace raft::coordination {
 /// Why a valid change is not made.
 enum class ChangeError : std::uint8_t {
   unhealthy,          ///< too few voters respond
-  learner_not_ready,  ///< a learner that would get a vote is behind, or does not respond
+  learner_not_ready,  ///< a server that would get a vote is behind, or does not respond
 };
 
 /// A valid change.
@@ -37,7 +37,7 @@ class ChangeRequest {
   /// and returns nothing.
   virtual std::optional<ChangePlan> plan(const Configuration& current) = 0;
   virtual void reject(ChangeError error) = 0;
-  /// The node has accepted the change.
+  /// The node has accepted the change. reject() follows if a new voter then fails to catch up.
   virtual void started() {}
   /// The change is no longer live, and has had no effect.
   virtual void dropped() {}
@@ -53,7 +53,7 @@ class ChangeQueue {
   /// Call it once per turn.
   void poll();
 
-  /// Whether nothing is queued, and this server could start a change now.
+  /// Whether no request is waiting, and this server could start a change now.
   bool idle() const { return queue_.empty() && can_start(); }
   /// Whether a learner has enough of the leader's log to get a vote.
   bool has_caught_up(ServerId learner) const;
@@ -62,10 +62,12 @@ class ChangeQueue {
   struct Queued {
     std::unique_ptr<ChangeRequest> request = {};
     std::optional<PeerProbe::Round> probe = {};
+    std::optional<LogIndex> started_from = {};  // the configuration that the node is replacing
   };
 
   bool can_start() const;
   bool advance(Queued& queued);
+  bool await_entry(const Queued& started);
   bool is_healthy(const ChangePlan& plan, ServerSet responsive) const;
 
   LocalServer& server_;

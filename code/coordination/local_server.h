@@ -35,6 +35,8 @@ class LocalServer {
 
   /// The latest configuration in the log.
   virtual const Configuration& configuration() const = 0;
+  /// The index of its entry.
+  virtual LogIndex configuration_index() const = 0;
   /// Whether that configuration is applied and not joint, and no other is being prepared.
   virtual bool configuration_settled() const = 0;
   /// Starts a membership change, and returns whether the node accepted it.

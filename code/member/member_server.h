@@ -29,6 +29,7 @@ class MemberServer final : public coordination::LocalServer {
   LogIndex match_index(ServerId peer) const override { return core_.raft.match_index(peer); }
 
   const Configuration& configuration() const override { return core_.raft.configuration(); }
+  LogIndex configuration_index() const override { return core_.raft.configuration_index(); }
   bool configuration_settled() const override {
     return cluster_.settled() && !core_.raft.reconfiguring();
   }

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "availability/available_node.h"
+#include "member/promotion_timeout.h"
 #include "node/node.h"
 #include "security/guarded_image.h"
 #include "server/server.h"
@@ -16,7 +17,7 @@ template <class Untraced>
 struct WithObserver;
 template <class... Parts>
 struct WithObserver<Node<Parts...>> {
-  using type = Node<Observer, Parts...>;
+  using type = Node<Observer, Parts..., PromotionTimeout>;
 };
 using TracedNode = WithObserver<AvailableNode>::type;
 

@@ -187,7 +187,10 @@ struct Membership {
       ++newcomer.ticks;
       hopeless |= newcomer.hopeless(node.election_timer.shortest());
     }
-    if (!hopeless) return;
+    if (hopeless) abandon_change(node);
+  }
+
+  void abandon_change(auto& node) {
     forget_other_holders(std::exchange(change, std::nullopt)->roster, node);
     adopt(node);
     node.tell(ChangeAbandoned{});

@@ -54,8 +54,12 @@ class ReplicaCore::Impl::QueuedChange final : public coordination::ChangeRequest
     core_.pending_.finish(core_.end_attempt(tag_), rejection(next.error()));
     return std::nullopt;
   }
-  void reject(coordination::ChangeError /*error*/) override {
-    core_.pending_.finish(core_.end_attempt(tag_), rejection(describe_lost_quorum(request_)));
+  void reject(coordination::ChangeError error) override {
+    std::string reason = error == coordination::ChangeError::unhealthy
+                             ? describe_lost_quorum(request_)
+                             : "the new replica did not catch up; check that it is running at " +
+                                   request_.bytes + " with the join option";
+    core_.pending_.finish(core_.end_attempt(tag_), rejection(std::move(reason)));
   }
   void started() override { core_.change_ = StartedChange{tag_, previous_configuration_}; }
   void dropped() override { core_.pending_.retry(core_.end_attempt(tag_), "the leader changed"); }
@@ -259,14 +263,9 @@ void ReplicaCore::Impl::settle_change() {
       found != attempts_.end() ? pending_.find(found->second.request) : nullptr;
   if (entry == nullptr) return change_.reset();
   const bool appended = configuration_index() > change_->previous_configuration;
-  const bool same_leader = leads() && term() == found->second.attempt.term;
   if (appended && node().members_committed(node()) &&
       reflects_change(configuration(), entry->request)) {
     pending_.finish(end_attempt(change_->tag), "");
-  } else if (!appended && same_leader && !node().change) {
-    pending_.finish(end_attempt(change_->tag),
-                    rejection("the new replica did not catch up; check that it is running at " +
-                              entry->request.bytes + " with the join option"));
   }
 }
 

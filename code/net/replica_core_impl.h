@@ -51,6 +51,7 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
     return progress != nullptr ? progress->match_index() : LogIndex{};
   }
   const Configuration& configuration() const override { return node().members(); }
+  LogIndex configuration_index() const override { return node().configurations.back().since; }
   bool configuration_settled() const override {
     return server_.executed() >= configuration_index() && !configuration().joint() &&
            !node().change;
@@ -83,7 +84,6 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
 
   const AvailableNode& node() const { return server_.node(); }
   ReplicaId self() const { return settings_.log.owner.member; }
-  LogIndex configuration_index() const { return node().configurations.back().since; }
   const Configuration& committed_configuration() const;
   ReplicaId leader() const;
 

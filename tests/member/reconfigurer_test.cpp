@@ -2,6 +2,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
+#include <variant>
 
 #include "member/test_cluster.h"
 
@@ -84,9 +86,9 @@ TEST(ANewMember, VotesOnceItHasJoinedAndCaughtUp) {
   cluster.run_until([&] { return voters() == 4; });
 }
 
-// Adds a learner, and starts it.
-Host& join_learner(TestCluster& cluster) {
-  const Response added = cluster.call(cluster.follower(), addition(true));
+// Adds a member, and starts it.
+Host& join_learner(TestCluster& cluster, bool stays_learner = true) {
+  const Response added = cluster.call(cluster.follower(), addition(stays_learner));
   const std::uint64_t id = std::get<MemberId>(added.result.value()).value;
   cluster.join(cluster.follower(), id, [] {});
   cluster.run_until([&] { return cluster.find(id) != nullptr; });
@@ -109,6 +111,80 @@ TEST(ALearner, NoticesThatItHasLostItsLeader) {
   EXPECT_EQ(learner.member->status().leader, 0u);
   cluster.run_for(seconds(1));
   EXPECT_EQ(learner.member->status().leader, cluster.leader()->id);
+}
+
+MemberChangeRequest promotion_of(const Host& host) {
+  return {{.kind = MemberChange::Kind::promote, .member = {.id = host.id}}};
+}
+
+// Replicates 95 entries, so that a learner that misses a few more still has 90% of the log.
+void catch_up(TestCluster& cluster) {
+  Host& leader = *cluster.leader();
+  while (leader.member->status().last_index.value < 95) cluster.put(leader, "k");
+  cluster.run_for(seconds(1));
+}
+
+// Expects a rejection within two of the shortest election timeouts.
+void expect_not_ready(TestCluster& cluster, const Host& learner) {
+  const Millis sent = cluster.now();
+  EXPECT_EQ(error_of(cluster.call(cluster.follower(), promotion_of(learner))),
+            store::Error::learner_not_ready);
+  EXPECT_LT(cluster.now() - sent, Millis(1200));
+}
+
+TEST(APromotion, IsRejectedIfTheLearnerAnswersPingsButHasAStuckDisk) {
+  TestCluster cluster;
+  Host& learner = join_learner(cluster);
+  catch_up(cluster);
+  cluster.slow_disk(learner, seconds(8), seconds(8));
+  cluster.put(*cluster.leader(), "k");
+  expect_not_ready(cluster, learner);
+
+  cluster.run_for(seconds(10));
+  EXPECT_EQ(cluster.leader()->member->configuration().voters.size(), 3U);
+  // The next promotion has a whole election timeout again.
+  cluster.slow_disk(learner, Millis(400), Millis(400));
+  cluster.put(*cluster.leader(), "k");
+  EXPECT_TRUE(cluster.call(cluster.follower(), promotion_of(learner)).result);
+}
+
+// The node's own timeout starts again at every chunk.
+TEST(APromotion, IsRejectedWhileTheLearnerReceivesALongSnapshot) {
+  ClusterSettings settings{.min_latency = Millis(20), .max_latency = Millis(20)};
+  settings.member.raft.entries_per_snapshot = 100;
+  settings.member.raft.entries_kept = 0;
+  settings.member.raft.bytes_per_piece = 64;
+  TestCluster cluster(settings);
+  Host& learner = join_learner(cluster);
+  catch_up(cluster);
+  cluster.crash(learner, false);
+  for (int i = 0; i < 6; ++i) cluster.put(*cluster.leader(), "k", std::string(30000, 'v'));
+  cluster.run_for(seconds(5));
+  cluster.start(learner);
+  cluster.run_for(Millis(500));
+  expect_not_ready(cluster, learner);
+
+  cluster.run_until([&] { return learner.installed_snapshot.value > 0; });
+  cluster.run_for(seconds(1));
+  EXPECT_TRUE(cluster.call(cluster.follower(), promotion_of(learner)).result);
+}
+
+TEST(AnAutomaticPromotion, DoesNotBlockOtherChangesIfTheLearnerStalls) {
+  TestCluster cluster;
+  bool stalled = false;  // until then, the new member gets entries but no pings
+  cluster.hooks.copies = [&](const Host&, const Host& to, const Packet& packet) {
+    if (to.slot().value <= 3) return 1U;
+    const bool lost = stalled ? std::holds_alternative<Message>(packet)
+                              : peer_message_in<Ping>(packet) != nullptr;
+    return lost ? 0U : 1U;
+  };
+  const Host& learner = join_learner(cluster, false);
+  catch_up(cluster);
+  stalled = true;
+  cluster.run_for(Millis(300));
+  const Millis sent = cluster.now();
+  EXPECT_TRUE(cluster.call(cluster.follower(), removal_of(learner)).result);
+  EXPECT_LT(cluster.now() - sent, Millis(1200));
 }
 
 TEST(ALeaderThatIsRemoved, HandsOverToAMemberThatIsUp) {
