@@ -36,6 +36,7 @@ from pictures import curve_plot  # noqa: E402
 KEYS = 1000
 MAX_CLIENTS = 190  # a plain server has at most 200 connections, including those to its peers
 ATTEMPTS = 3
+STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 COLUMNS = {"clients": "{:7}", "writes/s": "{:10,.0f}", "slowest": "{:9,.0f}", "fastest": "{:9,.0f}",
            "p50": "{:8.2f}", "p99": "{:8.2f}", "CPU": "{:7.0f}", "bytes": "{:9,.0f}",
            "load": "{:6.0%}"}
@@ -74,6 +75,21 @@ class Plain(Cluster):
         raise TimeoutError("no leader was elected")
 
 
+@contextlib.contextmanager
+def uninterrupted() -> Iterator[None]:
+    """Delays an interruption, which would leak a server that is being started or stopped."""
+    received = []
+    previous = {number: signal.signal(number, lambda sent, _: received.append(sent))
+                for number in STOP_SIGNALS}
+    try:
+        yield
+    finally:
+        for number, handler in previous.items():
+            signal.signal(number, handler)
+    if received:
+        raise KeyboardInterrupt
+
+
 @dataclass
 class System:
     """A program to measure, and how to start a cluster of it."""
@@ -88,10 +104,12 @@ class System:
         with tempfile.TemporaryDirectory(dir=directory) as folder:
             cluster = self.kind(str(self.program.resolve()), folder, *self.options)
             try:
-                cluster.start()
+                with uninterrupted():
+                    cluster.start()
                 yield cluster
             finally:
-                cluster.stop(signal.SIGKILL)
+                with uninterrupted():
+                    cluster.stop(signal.SIGKILL)
 
 
 def address_of(member: Member) -> str:
@@ -256,7 +274,7 @@ def parse_options() -> argparse.Namespace:
 
 def main() -> None:
     options = parse_options()
-    for signal_number in (signal.SIGTERM, signal.SIGHUP):  # so that the servers are stopped
+    for signal_number in STOP_SIGNALS:  # so that the servers are stopped
         signal.signal(signal_number, signal.default_int_handler)
     if not options.etcd:
         print(NO_ETCD)

@@ -15,19 +15,32 @@ import unittest
 from pathlib import Path
 from xml.etree import ElementTree
 
-from cluster import find_etcd, wait_until
+from cluster import PATIENCE, find_etcd, wait_until
 
 PROGRAMS = Path(sys.argv.pop(1)).resolve().parent
+
+# Runs a script, and interrupts it when a server exists but Popen has not yet returned.
+INTERRUPT_START = """
+import os, runpy, signal, subprocess, sys, time
+def start(self, *arguments, real=subprocess.Popen.__init__, **options):
+    real(self, *arguments, **options)
+    time.sleep(0.5)  # or the server would exit by itself when its directory is removed
+    signal.raise_signal(signal.SIGTERM)
+subprocess.Popen.__init__ = start
+del sys.argv[0]
+sys.path.insert(0, os.path.dirname(sys.argv[0]))
+runpy.run_path(sys.argv[0], run_name="__main__")
+"""
 
 
 class Curve(unittest.TestCase):
     def setUp(self):
         self.output = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
 
-    def start(self, *options):
+    def start(self, *options, wrapper=()):
         process = self.enterContext(subprocess.Popen(
-            [sys.executable, "-B", Path(__file__).with_name("curve.py"), "--programs", PROGRAMS,
-             "--output", self.output, "--rounds", "1", *options],
+            [sys.executable, "-B", *wrapper, Path(__file__).with_name("curve.py"),
+             "--programs", PROGRAMS, "--output", self.output, "--rounds", "1", *options],
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8"))
         self.addCleanup(process.terminate)
         return process
@@ -64,9 +77,15 @@ class Curve(unittest.TestCase):
         process = self.start("--etcd", "", "--seconds", "60")
         wait_until(lambda: len(self.servers()) == 3)
         process.send_signal(signal.SIGTERM)
-        printed, _ = process.communicate()
+        printed, _ = process.communicate(timeout=PATIENCE)  # a leaked server keeps the pipe open
         self.assertRegex(printed, "(?s)etcd was not found.*--etcd FILE.*Interrupted")
         self.assertEqual((process.returncode, self.servers(), os.listdir(self.output)), (1, [], []))
+
+    def test_an_interruption_while_a_server_starts_stops_that_server_too(self):
+        process = self.start("--etcd", "", wrapper=("-c", INTERRUPT_START))
+        self.assertEqual(process.wait(PATIENCE), 1)
+        self.assertEqual(self.servers(), [])
+        self.assertIn("Interrupted", process.stdout.read())
 
     def test_too_many_clients_are_rejected(self):
         printed, _ = self.start("--clients", "500").communicate()
