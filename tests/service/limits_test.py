@@ -199,8 +199,7 @@ class Memory(unittest.TestCase):
             connection.request("GET", "/health")
             connection.getresponse()
 
-    def test_cve_2023_44487_calls_that_are_cancelled_at_once(self):
-        bystander, client = self.over_grpc(), self.over_grpc()
+    def cancel_until_closed(self, client):
         with self.assertRaises(ConnectionError):
             while "cancels its calls" not in self.member.log():
                 self.assertLess(client.stream, 300_000)
@@ -209,8 +208,14 @@ class Memory(unittest.TestCase):
             while client.socket.recv(PIECE):
                 pass
             client.hear()
+
+    def test_cve_2023_44487_calls_that_are_cancelled_at_once(self):
+        bystander = self.over_grpc()
+        # The backlog limit may close a connection first. It blocks the address the third time.
         with self.assertRaises(ConnectionError):
-            self.over_grpc()
+            for _ in range(4):
+                self.cancel_until_closed(self.over_grpc())
+        self.assertIn("new connections for 10 s", self.member.log())
         bystander.ask()
         while not bystander.hear():
             pass
