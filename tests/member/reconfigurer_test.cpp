@@ -148,6 +148,22 @@ TEST(APromotion, IsRejectedIfTheLearnerAnswersPingsButHasAStuckDisk) {
   EXPECT_TRUE(cluster.call(cluster.follower(), promotion_of(learner)).result);
 }
 
+TEST(APromotion, ContinuesAtTheNextLeader) {
+  // With equal delays, the new leader knows the learner's match index when the request arrives.
+  TestCluster cluster(
+      {.max_latency = Millis(1), .max_sync_latency = Millis(0), .max_turn_delay = Millis(0)});
+  Host& learner = join_learner(cluster);
+  catch_up(cluster);
+  Host& leader = *cluster.leader();
+  cluster.hooks.copies = [&](const Host& from, const Host& to, const Packet& packet) {
+    return &from == &leader && &to == &learner && std::holds_alternative<Message>(packet) ? 0U : 1U;
+  };
+  const Responses promotion = cluster.submit(leader, promotion_of(learner));
+  cluster.run_for(Millis(100));
+  ASSERT_TRUE(cluster.call(leader, MoveLeaderRequest{cluster.follower().id}).result);
+  EXPECT_EQ(error_of(cluster.await(promotion)), std::nullopt);
+}
+
 // The node's own timeout starts again at every chunk.
 TEST(APromotion, IsRejectedWhileTheLearnerReceivesALongSnapshot) {
   ClusterSettings settings{.min_latency = Millis(20), .max_latency = Millis(20)};
