@@ -240,6 +240,10 @@ class BadInput(unittest.TestCase):
             said = second(**{option: url})
             self.assertIn(f"cannot listen on {url.removeprefix('http://')}", said)
             self.assertIn("Address already in use", said)
+            self.assertNotIn("uses the directory", said)
+        said = second(**{"--trace": self.member.log_file()})
+        self.assertIn("cannot write the trace", said)
+        self.assertNotIn("uses the directory", said)
         self.assertIn("another process uses the directory",
                       second(**{"--data-dir": f"{self.member.name}.raft"}))
         self.still_serves()

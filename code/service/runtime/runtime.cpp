@@ -101,6 +101,7 @@ Runtime::~Runtime() {
   jobs_.stop();
   loop_.stop();
   peers_.reset();
+  if (!disk_) return;  // start() failed before any write, and still holds the log's lock
   disk_.reset();
   // Recording where the log ends lets the next start notice an older copy of its whole directory.
   const auto failed = member_->failure();
