@@ -17,7 +17,7 @@ endforeach()
 # ---- stored data, scenarios, commands and header paths
 
 add_raftd_test(compat.formats formats.py)
-# Its ports are fixed and in the ephemeral range, where another test's connection could take one.
+# Its ports are fixed, and another test could occupy one before this test reserves it.
 set_tests_properties(compat.formats PROPERTIES RUN_SERIAL ON TIMEOUT 600)
 
 foreach(name commands scenarios traces tutor)

@@ -8,7 +8,6 @@ Needs tar, xz and the loopback ports 44901 to 44959.
 import base64
 import http.client
 import json
-import socket
 import subprocess
 import sys
 import tempfile
@@ -17,11 +16,20 @@ import unittest
 from pathlib import Path
 from typing import Any
 
+from fixed_ports import reserved
+
 HERE = Path(__file__).resolve().parent
 ALL_KEYS = {"key": "AA==", "range_end": "AA=="}
 CLIENT_OFFSET, HTTP_OFFSET = 20, 40  # from a member's peer port, which is stored in its log
-DEADLINE = 120  # seconds; longer than TIME_WAIT
+DEADLINE = 120  # seconds
+ONE, THREE, RESTORED = {"a": 44901}, {"a": 44911, "b": 44912, "d": 44914}, {"r": 44905}
 raftd = Path()
+
+
+def setUpModule() -> None:
+    unittest.enterModuleContext(reserved(
+        peer + offset for peers in (ONE, THREE, RESTORED) for peer in peers.values()
+        for offset in (0, CLIENT_OFFSET, HTTP_OFFSET)))
 
 
 def b64(text: str) -> str:
@@ -65,23 +73,7 @@ class Format2(unittest.TestCase):
         self.folder = Path(folder.name)
         self.processes: list[subprocess.Popen[bytes]] = []
 
-    def wait_until_free(self, port: int) -> None:
-        """A connection that an earlier test closed can occupy the port for a minute."""
-        deadline = time.monotonic() + DEADLINE
-        while time.monotonic() < deadline:
-            with socket.socket() as probe:
-                probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-                try:
-                    probe.bind(("127.0.0.1", port))
-                    return
-                except OSError:
-                    time.sleep(1)
-        self.fail(f"port {port} is in use; stop the program that uses it and run the test again")
-
     def start(self, peers: dict[str, int]) -> None:
-        for peer in peers.values():
-            for offset in (0, CLIENT_OFFSET, HTTP_OFFSET):
-                self.wait_until_free(peer + offset)
         processes = {}
         for name, peer in peers.items():
             with (self.folder / f"{name}.log").open("wb") as log:
@@ -150,18 +142,17 @@ class Format2(unittest.TestCase):
 
     def test_one_member(self) -> None:
         subprocess.run(["tar", "-xJf", self.data / "one.tar.xz"], cwd=self.folder, check=True)
-        self.check_cluster({"a": 44901}, "one.expected.json")
+        self.check_cluster(ONE, "one.expected.json")
 
     def test_three_members(self) -> None:
         subprocess.run(["tar", "-xJf", self.data / "three.tar.xz"], cwd=self.folder, check=True)
-        self.check_cluster({"a": 44911, "b": 44912, "d": 44914}, "three.expected.json")
+        self.check_cluster(THREE, "three.expected.json")
 
     def test_backup(self) -> None:
-        peers = {"r": 44905}
         subprocess.run([raftd, "snapshot", "restore", self.data / "three.backup", "--name", "r",
-                        "--data-dir", "r", "--initial-cluster", cluster(peers)],
+                        "--data-dir", "r", "--initial-cluster", cluster(RESTORED)],
                        cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
-        self.check_cluster(peers, "three.expected.json")
+        self.check_cluster(RESTORED, "three.expected.json")
 
 
 class Format1(Format2):
@@ -176,7 +167,7 @@ class Format1(Format2):
 
     def test_the_upgrade_steps_in_the_changelog(self) -> None:
         subprocess.run(["tar", "-xJf", self.data / "three.tar.xz"], cwd=self.folder, check=True)
-        peers = {"a": 44911, "b": 44912, "d": 44914}
+        peers = THREE
         for name in peers:
             self.verify(name)
             self.assertFalse((self.folder / name / "inventory").exists(), "verify must not upgrade")

@@ -160,9 +160,10 @@ class SmallHouse(unittest.TestCase):
 
     def test_play_serves_the_page_until_it_is_interrupted(self):
         self.page()
-        with socket.socket() as probe:
-            probe.bind(("127.0.0.1", 0))
-            port = probe.getsockname()[1]
+        reservation = self.enterContext(socket.socket())
+        reservation.bind(("127.0.0.1", 0))
+        reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        port = reservation.getsockname()[1]
         run = subprocess.Popen([self.root / "learn", "play", "--serve", str(port)],
                                encoding="utf-8",
                                cwd=self.root, env=self.environment(), stdout=subprocess.PIPE)

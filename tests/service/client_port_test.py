@@ -243,11 +243,13 @@ class Listening(SingleMember):
                 self.assertEqual(connection.recv(1), b"")
 
     def test_the_default_http_port_is_below_the_client_port(self):
+        below = self.enterContext(socket.socket())
         while True:
             (self.port,) = free_ports(1)
-            with socket.socket() as below, contextlib.suppress(OSError):
+            with contextlib.suppress(OSError):
                 below.bind(("127.0.0.1", self.port - 1))
                 break
+        below.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         self.start({"--listen-client-urls": f"http://127.0.0.1:{self.port}",
                     "--listen-client-http-urls": None})
         self.assertEqual(self.get("/health", port=self.port - 1)[0], 200)
