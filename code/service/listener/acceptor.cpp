@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <sys/ioctl.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -11,6 +12,7 @@
 #include <algorithm>
 #include <boost/asio/post.hpp>
 #include <chrono>
+#include <memory>
 #include <mutex>
 #include <utility>
 
@@ -51,12 +53,25 @@ tcp::resolver::results_type resolve(const std::string& address, asio::io_context
                                         error);
 }
 
+// After shutdown(), the socket's owner could still read what has arrived, which may be megabytes of
+// calls. A single recv() takes it all, so the owner never sees a stream with a gap.
+void discard_unread(int file) {
+  int unread = 0;
+  if (::ioctl(file, FIONREAD, &unread) != 0 || unread <= 0) return;
+  const auto size = static_cast<std::size_t>(unread);
+  const auto buffer = std::make_unique_for_overwrite<char[]>(size);
+  ::recv(file, buffer.get(), size, MSG_DONTWAIT | MSG_TRUNC);  // with MSG_TRUNC, TCP copies nothing
+}
+
 // Another thread may close the file at any moment, and its number may then be somebody else's. A
 // copy stays what it is.
 void shut_down(int file, const tcp::endpoint& caller) {
   const int copy = ::dup(file);
   if (copy < 0) return;
-  if (caller_at(copy) == caller) ::shutdown(copy, SHUT_RDWR);
+  if (caller_at(copy) == caller) {
+    ::shutdown(copy, SHUT_RDWR);
+    discard_unread(copy);
+  }
   ::close(copy);
 }
 

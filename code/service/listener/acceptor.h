@@ -51,7 +51,8 @@ class Acceptor {
   std::expected<void, std::string> listen(const std::string& address, const Handler& handler = {});
   void begin();
   void end();
-  /// Shuts down each connection whose remote end is `chosen`, whoever owns it now. O(open files).
+  /// Shuts down each connection whose remote end is `chosen`, whoever owns it now, and discards
+  /// its unread input. O(open files).
   void hang_up_if(const std::function<bool(const boost::asio::ip::tcp::endpoint&)>& chosen);
   /// For ten seconds new connections from this machine are hung up on. Those that are open stay.
   void bar(const boost::asio::ip::address& machine);
