@@ -62,6 +62,13 @@ class Memory(unittest.TestCase):
         return client
 
     @staticmethod
+    def round_trip(client):
+        client.ask()
+        while not client.answered:
+            with contextlib.suppress(RuntimeError):  # the status of an earlier, cancelled call
+                client.hear()
+
+    @staticmethod
     def send(client, stream, message):
         """As fast as the member allows."""
         for at in range(0, len(message), PIECE):
@@ -199,27 +206,27 @@ class Memory(unittest.TestCase):
             connection.request("GET", "/health")
             connection.getresponse()
 
-    def cancel_until_closed(self, client):
+    def cancel_until_closed(self, wait):
+        """Calls `wait(client)` after every hundred calls. A bystander must still be served."""
+        bystander, client = self.over_grpc(), self.over_grpc()
         with self.assertRaises(ConnectionError):
-            while "cancels its calls" not in self.member.log():
-                self.assertLess(client.stream, 300_000)
+            while client.stream < 300_000:
                 client.ask_and_cancel(100)
-                time.sleep(0.01)
-            while client.socket.recv(PIECE):
-                pass
-            client.hear()
+                wait(client)
+        self.round_trip(bystander)
 
     def test_cve_2023_44487_calls_that_are_cancelled_at_once(self):
-        bystander = self.over_grpc()
-        # The backlog limit may close a connection first. It blocks the address the third time.
+        self.cancel_until_closed(self.round_trip)  # no backlog, so only the rate limit applies
         with self.assertRaises(ConnectionError):
-            for _ in range(4):
-                self.cancel_until_closed(self.over_grpc())
-        self.assertIn("new connections for 10 s", self.member.log())
-        bystander.ask()
-        while not bystander.hear():
-            pass
-        self.serves_within(450)
+            self.over_grpc()
+        self.member.wait_until_it_says("cancels its calls")
+        self.serves_within(100)
+
+    def test_cve_2023_44487_calls_that_are_cancelled_faster_than_they_are_freed(self):
+        # On a busy machine the backlog limit closes the connection, and otherwise the rate limit.
+        # The backlog limit admits 25,000 calls, which take about 450 MiB.
+        self.cancel_until_closed(lambda _: time.sleep(0.01))
+        self.serves_within(700)
 
 
 if __name__ == "__main__":
