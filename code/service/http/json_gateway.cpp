@@ -173,7 +173,9 @@ class JsonGateway::Call final : public grpc::ClientBidiReactor<ProtoMessage, grp
     }
 
     self_ = shared_from_this();
-    answer_->when_left([self = self_] {
+    answer_->when_left([weak = weak_from_this()] {
+      const auto self = weak.lock();
+      if (!self) return;
       self->left_ = true;
       self->context_.TryCancel();
     });
@@ -225,10 +227,7 @@ class JsonGateway::Call final : public grpc::ClientBidiReactor<ProtoMessage, grp
     }
     finish();
   }
-  void finish() {
-    const std::shared_ptr<Call> self = std::exchange(self_, nullptr);
-    answer_.reset();
-  }
+  void finish() { const std::shared_ptr<Call> self = std::exchange(self_, nullptr); }
 
   // Sends `response_` as one piece of the HTTP response. `done` may destroy this call.
   void send_response(const std::function<void(bool sent)>& done) {
@@ -276,6 +275,8 @@ class JsonGateway::Call final : public grpc::ClientBidiReactor<ProtoMessage, grp
 
   Shared& shared_;  // valid while `answer_` is held
   const CallDescription& method_;
+  // Shutdown waits for this, so it must be destroyed after `context_`. Otherwise a callback thread
+  // could release the channel last, which destroys the callback threads.
   std::shared_ptr<HttpAnswer> answer_;
   std::string client_;
   std::vector<std::unique_ptr<ProtoMessage>> requests_;
