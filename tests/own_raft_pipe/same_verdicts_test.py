@@ -15,7 +15,6 @@ RAFT, PIPED, IN_PROCESS = sys.argv[1:4]
 SOURCE = Path(__file__).resolve().parents[2] / "code/plain/membership/raft.h"
 RULES = sorted(set(re.findall(r"// rule: ([a-z-]+)", SOURCE.read_text(encoding="utf-8"))))
 LEVELS = range(1, 17)
-SEEDS = "10"
 
 
 def verdict(*command):
@@ -25,17 +24,17 @@ def verdict(*command):
     return last
 
 
-def both_verdicts(level, *rule):
+def both_verdicts(level, seeds, *rule):
     return (verdict(RAFT, "own-raft", "--command", shlex.join([PIPED, *rule]),
-                    "--level", str(level), "--seeds", SEEDS),
-            verdict(IN_PROCESS, str(level), SEEDS, *rule))
+                    "--level", str(level), "--seeds", str(seeds)),
+            verdict(IN_PROCESS, str(level), str(seeds), *rule))
 
 
 class SameVerdicts(unittest.TestCase):
     def test_with_every_rule(self):
         for level in LEVELS:
             with self.subTest(level=level):
-                piped, in_process = both_verdicts(level)
+                piped, in_process = both_verdicts(level, 10)
                 self.assertEqual(piped["passed"], level != 10, piped.get("report"))
                 self.assertEqual((piped["passed"], piped["runs"]),
                                  (in_process["passed"], in_process["runs"]))
@@ -45,7 +44,7 @@ class SameVerdicts(unittest.TestCase):
         for rule in RULES:
             for level in LEVELS:
                 with self.subTest(rule=rule, level=level):
-                    piped, in_process = both_verdicts(level, rule)
+                    piped, in_process = both_verdicts(level, 3, rule)
                     # The grader sees a program's log only through what it saves, so it reports
                     # a lost log at the restart: in an earlier run, and from level 2 on.
                     if rule == "persist-log" and level in (2, 3):

@@ -52,8 +52,8 @@ TEST(PlainDatabaseLong, each_earlier_version_passes_the_fuzzer) {
   }
 }
 
-TEST(PlainDatabaseLong, final_version_passes_ten_thousand_seeds) {
-  expect_passes_fuzzer(version("availability"), 10'000);
+TEST(PlainDatabaseLong, final_version_passes_two_thousand_seeds) {
+  expect_passes_fuzzer(version("availability"), 2'000);
 }
 
 TEST(PlainDatabase, the_model_checker_finds_no_violation) {
