@@ -9,6 +9,7 @@ import shlex
 import subprocess
 import sys
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 RAFT, PIPED, IN_PROCESS = sys.argv[1:4]
@@ -30,11 +31,18 @@ def both_verdicts(level, seeds, *rule):
             verdict(IN_PROCESS, str(level), str(seeds), *rule))
 
 
+def run_levels(seeds, *rule):
+    """Runs two levels at a time. Returns each level's future for `both_verdicts`."""
+    with ThreadPoolExecutor(2) as pool:
+        # The last levels take longest, so they start first.
+        return {level: pool.submit(both_verdicts, level, seeds, *rule) for level in LEVELS[::-1]}
+
+
 class SameVerdicts(unittest.TestCase):
     def test_with_every_rule(self):
-        for level in LEVELS:
+        for level, verdicts in run_levels(10).items():
             with self.subTest(level=level):
-                piped, in_process = both_verdicts(level, 10)
+                piped, in_process = verdicts.result()
                 self.assertEqual(piped["passed"], level != 10, piped.get("report"))
                 self.assertEqual((piped["passed"], piped["runs"]),
                                  (in_process["passed"], in_process["runs"]))
@@ -42,9 +50,9 @@ class SameVerdicts(unittest.TestCase):
     def test_without_each_rule(self):
         self.assertIn("election-restriction", RULES)
         for rule in RULES:
-            for level in LEVELS:
+            for level, verdicts in run_levels(3, rule).items():
                 with self.subTest(rule=rule, level=level):
-                    piped, in_process = both_verdicts(level, 3, rule)
+                    piped, in_process = verdicts.result()
                     # The grader sees a program's log only through what it saves, so it reports
                     # a lost log at the restart: in an earlier run, and from level 2 on.
                     if rule == "persist-log" and level in (2, 3):
