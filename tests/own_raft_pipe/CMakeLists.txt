@@ -3,7 +3,8 @@ find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
 find_program(PYTHON python3 REQUIRED)
 
 add_test(NAME pipe.programs COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/pipe_test.py -v)
-set_tests_properties(pipe.programs PROPERTIES
+# COST starts it first. Under ASan it takes minutes, and at the end it would run alone.
+set_tests_properties(pipe.programs PROPERTIES COST 100
   ENVIRONMENT "RAFT_PROGRAM=$<TARGET_FILE:raft-program>")
 
 test_program(own-raft-protocol-tests own-raft-levels protocol_stranger_test.cpp)
