@@ -28,6 +28,10 @@ def areas_of(test: str) -> list[str]:
     return [area.name for area in TABLE.in_preset("release") if TABLE.runs(area, test)]
 
 
+def checks_something(area: Area) -> bool:
+    return bool(area.catch_all or area.tests or area.command or area.documents)
+
+
 class Selection(unittest.TestCase):
     def test_arguments_select_each_area_once(self) -> None:
         self.assertEqual(selected(), ["default"])
@@ -109,7 +113,12 @@ class RealTable(unittest.TestCase):
             commit = hashlib.sha1(str(number).encode()).hexdigest()
             names = rotation.ci_areas(self.table, rotation.group_of_commit(self.table, commit))
             runs.update(area.name for area in self.table.select(["default", *always, *names]))
-        self.assertEqual([name for name in self.table.areas if runs[name] < 450], [])
+        self.assertEqual([name for name, area in self.table.areas.items()
+                          if checks_something(area) and runs[name] < 450], [])
+
+    def test_asan_selects_both_the_libraries_and_raftd(self) -> None:
+        self.assertLessEqual({"sanitizers", "libraries-asan", "service-asan"},
+                             {area.name for area in self.table.select(["asan"])})
 
     def test_a_background_area_is_one_command_that_can_follow_the_default_area(self) -> None:
         for name in rotation.background_areas(self.table):
@@ -118,10 +127,9 @@ class RealTable(unittest.TestCase):
                                         command=area.command))
             self.assertLessEqual(set(area.needs), set(self.table.areas["default"].needs), name)
 
-    def test_every_area_checks_something(self) -> None:
+    def test_every_area_checks_something_or_includes_others(self) -> None:
         for area in self.table.areas.values():
-            self.assertTrue(area.catch_all or area.tests or area.command or area.documents,
-                            area.name)
+            self.assertTrue(checks_something(area) or area.includes, area.name)
 
 
 if __name__ == "__main__":
