@@ -100,3 +100,10 @@ endif()
 add_subdirectory(exercises)
 
 add_subdirectory(docs)
+
+if(BUILD_TESTING AND TARGET GTest::gmock)
+  add_subdirectory(tests/runner)
+endif()
+if(NOT CMAKE_CROSSCOMPILING AND NOT RAFT_MULTI_CONFIG)
+  include(code/clangd.cmake)
+endif()

@@ -1,6 +1,7 @@
 """Lists and runs the tests of a CMake test preset."""
 
 import json
+import os
 import re
 import subprocess
 import tempfile
@@ -32,14 +33,22 @@ def list_tests(preset: str) -> list[Test]:
     return tests
 
 
+def usable_cores() -> int:
+    if hasattr(os, "sched_getaffinity"):  # macOS lacks it
+        return len(os.sched_getaffinity(0))
+    return os.cpu_count() or 1
+
+
 def run(preset: str, tests: Sequence[Test], selected: Collection[str]) -> list[Result]:
     # Selecting by number avoids CMake's limits on the size of a regular expression.
     numbers = [str(number) for number, test in enumerate(tests, 1) if test.name in selected]
+    # The user's environment and a preset's `jobs` both take precedence.
+    environment = {"CTEST_PARALLEL_LEVEL": str(usable_cores()), **os.environ}
     with tempfile.TemporaryDirectory() as folder:
         junit = Path(folder, "junit.xml")
         subprocess.run(["ctest", "--preset", preset, "-I", ",".join(["0,0,0", *numbers]),
                         "--output-junit", str(junit), "--test-output-size-passed", OUTPUT_BYTES,
-                        "--test-output-size-failed", OUTPUT_BYTES], check=False)
+                        "--test-output-size-failed", OUTPUT_BYTES], env=environment, check=False)
         cases = ElementTree.parse(junit).findall("testcase") if junit.exists() else []
     reported = {case.get("name") for case in cases}
     by_name = {test.name: test for test in tests}

@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """The runner with the real CMake, ctest and test frameworks, on the project in sample/."""
 
+import json
 import shutil
 import subprocess
 import sys
@@ -23,7 +24,8 @@ class SampleProject(unittest.TestCase):
         cls.addClassCleanup(shutil.rmtree, cls.root)
         shutil.copytree(HERE / "sample", cls.root, dirs_exist_ok=True)
         (cls.root / "tests/runner").mkdir(parents=True)
-        shutil.copy(HERE / "optional_tests.cmake", cls.root / "tests/runner")
+        for name in ("CMakeLists.txt", "labels.py", "optional_tests.cmake", "tiers.py"):
+            shutil.copy(HERE / name, cls.root / "tests/runner")
         subprocess.run(["cmake", "--preset", "release"], cwd=cls.root, check=True,
                        stdout=subprocess.DEVNULL)
 
@@ -101,6 +103,25 @@ class SampleProject(unittest.TestCase):
             report = "\n".join(self.run_area(area))
             self.assertIn("No test matches 'gone.*'", report)
             self.assertIn(" 1 failed", report)
+
+    def ctest(self, *arguments: str) -> str:
+        return subprocess.run(["ctest", "--test-dir", "build", *arguments], cwd=self.root,
+                              stdout=subprocess.PIPE, encoding="utf-8", check=False).stdout
+
+    def labeled(self, label: str) -> list[str]:
+        listing = json.loads(self.ctest("-L", label, "--show-only=json-v1"))
+        return [test["name"] for test in listing["tests"]]
+
+    def test_ctest_has_the_areas_as_labels_also_for_discovered_cases(self) -> None:
+        self.runner("run", "build-skips")
+        self.assertEqual(self.labeled("default"), ["passes"])
+        self.assertIn("skips.Sample.Skips", self.labeled("skips"))
+        text = self.table.read_text(encoding="utf-8")
+        self.table.write_text(text.replace('"slow.*"', '"passes"'), encoding="utf-8")
+        self.assertEqual(self.labeled("default"), ["slow.passes"])
+
+    def test_ctest_has_a_default_timeout(self) -> None:
+        self.assertIn("Test timeout computed to be: 1800", self.ctest("-L", "default", "-V"))
 
 
 class Output(unittest.TestCase):

@@ -32,3 +32,5 @@ add_test(NAME fails.missing_program COMMAND ${PROJECT_BINARY_DIR}/no-such-progra
 add_test(NAME fails.after_its_fixture COMMAND true)
 set_tests_properties(fails.exit_code PROPERTIES FIXTURES_SETUP fixture)
 set_tests_properties(fails.after_its_fixture PROPERTIES FIXTURES_REQUIRED fixture)
+
+add_subdirectory(tests/runner)
