@@ -13,7 +13,8 @@ ROOT = Path(__file__).resolve().parents[2]
 CHAPTERS = sorted(ROOT.glob("chapters/*/chapter.md"))
 CONTENTS = ROOT / "chapters/README.md"
 CONCLUSION = ROOT / "docs/further.md"
-PAGES = [ROOT / "README.md", CONTENTS, *sorted(ROOT.glob("chapters/*/*.md")), CONCLUSION,
+PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", CONTENTS,
+         *sorted(ROOT.glob("chapters/*/*.md")), CONCLUSION,
          *(ROOT / f"docs/{name}.md"
            for name in ("preface", "five-minutes", "questions", "paxos", "clauses")),
          *(ROOT / f"exercises/own-raft/{name}.md"

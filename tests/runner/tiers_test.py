@@ -127,6 +127,15 @@ class RealTable(unittest.TestCase):
                                         command=area.command))
             self.assertLessEqual(set(area.needs), set(self.table.areas["default"].needs), name)
 
+    def test_contributing_gives_existing_areas_for_every_folder_of_the_code(self) -> None:
+        root = HERE.parents[1]
+        rows = re.findall(r"^\| (`.*) \| (`.*) \|$",
+                          (root / "CONTRIBUTING.md").read_text(encoding="utf-8"), re.MULTILINE)
+        folders, areas = (re.findall(r"`([\w-]+)`", " ".join(column)) for column in zip(*rows))
+        self.assertCountEqual(folders, [path.name for path in (root / "code").iterdir()
+                                        if path.is_dir()])
+        self.assertLessEqual(set(areas), set(self.table.areas))
+
     def test_every_area_checks_something_or_includes_others(self) -> None:
         for area in self.table.areas.values():
             self.assertTrue(checks_something(area) or area.includes, area.name)

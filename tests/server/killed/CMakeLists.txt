@@ -1,5 +1,5 @@
 # Three servers on real files, killed again and again. `build/bin/killed --kills 1000` is the long
-# form, whose result stands in docs/contributing.md.
+# form; see docs/contributing.md.
 add_executable(killed main.cpp mortal_disk.cpp process.cpp)
 target_include_directories(killed PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(killed PRIVATE raft-server)
