@@ -5,6 +5,11 @@ on:
     branches: ["**"]
   pull_request:
   workflow_call: # release.yml
+    inputs:
+      groups:
+        description: The groups of test areas to run, as a JSON list, instead of the commit's own
+        type: string
+        required: true
 
 permissions:
   contents: read
@@ -17,6 +22,10 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        group: ${{ fromJSON(inputs.groups || '[""]') }}
     container:
       image: debian:bookworm # the oldest supported compiler; the area gcc14 checks the newer one
       env:
@@ -45,11 +54,13 @@ jobs:
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: /ccache
-          key: ccache-${{ github.sha }}
+          key: ccache-${{ github.sha }}-${{ matrix.group }}
           restore-keys: ccache-
-      - run: .ci/run
+      - run: .ci/run ${GROUP:+"$GROUP"}
+        env:
+          GROUP: ${{ matrix.group }}
       - if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
-          name: logs
+          name: logs${{ matrix.group }}
           path: build/logs

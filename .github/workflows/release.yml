@@ -21,6 +21,8 @@ jobs:
   test:
     needs: version
     uses: ./.github/workflows/ci.yml
+    with:
+      groups: "[1, 2, 3, 4, 5, 6]" # together, every area of tests/runner/tiers.toml
 
   packages:
     needs: version

@@ -6,6 +6,7 @@ import re
 import shlex
 import subprocess
 import tempfile
+import tomllib
 import unittest
 from pathlib import Path
 
@@ -38,11 +39,18 @@ class Workflows(unittest.TestCase):
                 self.assertEqual(usage.returncode, 0, usage.stderr)
                 for option in (word for word in arguments if word.startswith("-")):
                     self.assertIn(option, usage.stdout.split(), line)
-            elif arguments:
+            elif arguments and not arguments[0].startswith("$"):
                 self.assertIn(f"{program} {arguments[0]} ",
                               (ROOT / program).read_text(encoding="utf-8"), line)
             called.add(arguments[0] if program == "./learn" else program)
         self.assertLessEqual({".ci/run", ".ci/release", "site", "package"}, called)
+
+    def test_a_release_waits_for_every_group_of_test_areas(self):
+        areas = tomllib.loads((ROOT / "tests/runner/tiers.toml").read_text(encoding="utf-8"))
+        groups = {area["rotation"] for area in areas.values() if "rotation" in area}
+        self.assertCountEqual(yaml.safe_load(JOBS["release.yml (test)"]["with"]["groups"]), groups)
+        self.assertIn("inputs.groups", JOBS["ci.yml (test)"]["strategy"]["matrix"]["group"])
+        self.assertIn("test", JOBS["release.yml (publish)"]["needs"])
 
     def test_no_expression_is_pasted_into_a_shell_line(self):
         self.assertEqual([line for line in LINES if "${{" in line], [])
