@@ -5,26 +5,32 @@ find_package(OpenSSL 3 QUIET)
 find_path(BOOST_BEAST boost/beast.hpp)
 find_library(JOSE jose)
 find_library(JANSSON jansson)
+# Only JSON Web Tokens need these two libraries.
+set(JWT_SOURCES auth/without_jwt.cpp)
+if(JOSE AND JANSSON)
+  set(JWT_SOURCES auth/signing_key.cpp auth/web_tokens.cpp)
+  set(JWT_LIBRARIES ${JOSE} ${JANSSON})
+endif()
 
 # What reads what anybody may have written: options, tokens, HTTP. It knows nothing of gRPC, so that
 # the fuzzers can do without.
 set(OPTION_SOURCES app/load_config.cpp app/option_help.cpp app/option_table.cpp
   app/option_value.cpp app/options.cpp app/unsupported_options.cpp listener/listen_urls.cpp
   tls/certificate_dates.cpp)
-set(INPUT_SOURCES app/config_file.cpp app/option_sources.cpp auth/web_tokens.cpp base/duration.cpp
+set(INPUT_SOURCES app/config_file.cpp app/option_sources.cpp base/duration.cpp
   base/log_line.cpp datadir/identity.cpp http/http_connection.cpp http/http_listener.cpp
   http/http_tls.cpp listener/acceptor.cpp listener/client_protocol.cpp
   peer/peer_protocol.cpp tls/caller_rules.cpp tls/certificate_names.cpp tls/tls_files.cpp
-  tls/tls_options.cpp tls/tls_versions.cpp auth/signing_key.cpp
+  tls/tls_options.cpp tls/tls_versions.cpp
   tls/tls_context.cpp tls/tls_policy.cpp tls/tls_relay.cpp tls/tls_stream.cpp)
-list(APPEND INPUT_SOURCES base/log_outputs.cpp ${OPTION_SOURCES})
+list(APPEND INPUT_SOURCES base/log_outputs.cpp ${JWT_SOURCES} ${OPTION_SOURCES})
 find_library(YAML_CPP yaml-cpp)
-if(OPENSSL_FOUND AND BOOST_BEAST AND YAML_CPP AND JOSE AND JANSSON)
+if(OPENSSL_FOUND AND BOOST_BEAST AND YAML_CPP)
   add_library(raft-input STATIC EXCLUDE_FROM_ALL ${INPUT_SOURCES})
   target_link_libraries(raft-input PUBLIC raft-member fmt::fmt OpenSSL::SSL
     PRIVATE CLI11::CLI11 nlohmann_json::nlohmann_json Threads::Threads)
   target_compile_definitions(raft-input PRIVATE RAFT_VERSION="${PROJECT_VERSION}")
-  target_link_libraries(raft-input PRIVATE ${YAML_CPP} ${JOSE} ${JANSSON})
+  target_link_libraries(raft-input PRIVATE ${YAML_CPP} ${JWT_LIBRARIES})
   compile_alone(app/config_file.cpp app/option_sources.cpp)
   # The options are one unit of the unity build, and everything else is another.
   set_target_properties(raft-input PROPERTIES UNITY_BUILD_MODE GROUP)
@@ -43,12 +49,15 @@ find_library(CRYPT crypt)
 # Only the core is needed. The package's CMake file would also look for an HTTP server and libcurl.
 find_library(PROMETHEUS_CORE prometheus-cpp-core)
 if(NOT (Protobuf_FOUND AND gRPC_FOUND AND TARGET gRPC::grpc_cpp_plugin AND BOOST_BEAST
-    AND OPENSSL_FOUND AND CRYPT AND YAML_CPP AND JOSE AND JANSSON AND PROMETHEUS_CORE))
-  message(STATUS "No raftd: libgrpc++-dev, protobuf-compiler-grpc, libprotobuf-dev, libjose-dev, "
+    AND OPENSSL_FOUND AND CRYPT AND YAML_CPP AND PROMETHEUS_CORE))
+  message(STATUS "No raftd: libgrpc++-dev, protobuf-compiler-grpc, libprotobuf-dev, "
     "protobuf-compiler, libboost-dev, libssl-dev, libcrypt-dev, libyaml-cpp-dev or "
     "prometheus-cpp-dev is missing "
     "(./learn doctor says how to install them)")
   return()
+endif()
+if(NOT JWT_LIBRARIES)
+  message(STATUS "raftd has no JWT: libjose-dev is missing")
 endif()
 
 add_subdirectory(proto)
@@ -56,7 +65,8 @@ add_subdirectory(proto)
 file(GLOB_RECURSE SERVICE_SOURCES CONFIGURE_DEPENDS *.cpp)
 list(TRANSFORM INPUT_SOURCES PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 list(REMOVE_ITEM SERVICE_SOURCES ${INPUT_SOURCES})
-list(FILTER SERVICE_SOURCES EXCLUDE REGEX "/(main|header_guard)[.]cpp$")
+list(FILTER SERVICE_SOURCES EXCLUDE REGEX
+  "/(main|header_guard|signing_key|web_tokens|without_jwt)[.]cpp$")
 add_library(raft-service STATIC ${SERVICE_SOURCES})
 target_link_libraries(raft-service PUBLIC raft-input raft-net
   PRIVATE raft-protocol raft-live CLI11::CLI11 nlohmann_json::nlohmann_json Threads::Threads

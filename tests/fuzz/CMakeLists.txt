@@ -16,7 +16,10 @@ endfunction()
 fuzz(raft::simulation parser gate recovery snapshot datagram trace history)
 # What the service reads. Without its packages there is no service, and nothing to try.
 if(TARGET raft-input)
-  fuzz(raft-input http identity members names options token peer)
+  fuzz(raft-input http identity members names options peer)
+  if(JOSE AND JANSSON)
+    fuzz(raft-input token)
+  endif()
   target_link_libraries(fuzz-peer PRIVATE raft-net)
 endif()
 # Of the service this one needs the messages and their translation. The rest would take minutes.

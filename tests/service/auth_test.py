@@ -22,7 +22,7 @@ import unittest
 import urllib.error
 import urllib.request
 
-from cluster import PATIENCE, Cluster, environment
+from cluster import NO_JWT, PATIENCE, Cluster, environment, has_jwt
 
 RAFTD = os.path.abspath(sys.argv[1])
 SECRETS = ("root-password", "alice-password")
@@ -463,6 +463,7 @@ class TheFirstUser(unittest.TestCase):
 
 
 @unittest.skipUnless(shutil.which("openssl"), "openssl is not installed")
+@unittest.skipUnless(has_jwt(RAFTD), NO_JWT)
 class SignedTokens(unittest.TestCase):
     """Tokens that say themselves for whom they stand."""
 

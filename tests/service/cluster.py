@@ -236,6 +236,16 @@ def begun_for(test, raftd, *options, size=3):
     return cluster
 
 
+NO_JWT = "raftd was built without JWT (libjose-dev is not installed)"
+
+
+def has_jwt(raftd):
+    """Whether this build supports JSON Web Tokens. The check opens no port."""
+    done = subprocess.run([raftd, "check-config", "--auth-token=jwt,"], capture_output=True,
+                          timeout=PATIENCE, check=False)
+    return b"built without JWT" not in done.stderr
+
+
 def find_etcd():
     """The etcd server on the PATH, or else the one that ./learn has unpacked, or None."""
     root = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..")

@@ -14,7 +14,7 @@ import time
 import unittest
 from pathlib import Path
 
-from cluster import PATIENCE, Cluster, insist
+from cluster import NO_JWT, PATIENCE, Cluster, has_jwt, insist
 from grpc_client import Client, Error
 
 try:
@@ -34,6 +34,7 @@ KEY_TYPES = {
 SECRETS = {"secret": 64, "long-secret": 2000, "short-secret": 31}
 
 
+@unittest.skipUnless(has_jwt(RAFTD), NO_JWT)
 class JsonWebTokens(unittest.TestCase):
     @classmethod
     def setUpClass(cls):

@@ -24,7 +24,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from cluster import find_etcd
+from cluster import NO_JWT, find_etcd, has_jwt
 from manual import Failure
 from manual.hooks import HOOKS, Hooks
 from manual.machines import create_machines
@@ -127,6 +127,9 @@ def main():
         if not shutil.which(program):
             print(f"skipped: {program} is not installed")
             return 77
+    if not has_jwt(options.raftd):
+        print(f"skipped: the manual uses JWT, and {NO_JWT}")
+        return 77
     # Clean up on both signals. Handling SIGINT also keeps the shells from inheriting it as ignored.
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, signal.default_int_handler)
