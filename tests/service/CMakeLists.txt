@@ -6,7 +6,7 @@ if(RAFT_FUZZ AND TARGET raft-input)
     certificate_names_test.cpp client_protocol_test.cpp http_listener_test.cpp)
   add_test(NAME service.input COMMAND service-input-tests)
 elseif(RAFT_FUZZ)
-  add_test_unless("libssl-dev, libboost-dev, libjose-dev or libyaml-cpp-dev is not installed"
+  add_test_unless("libssl-dev, libboost-dev or libyaml-cpp-dev is not installed"
     service.input)
 endif()
 
@@ -91,3 +91,7 @@ add_raftd_test(kubernetes.failover kubernetes_test.py)
 # Nobody gets in where they do not belong.
 add_raftd_test(service.auth auth_test.py -v)
 add_raftd_test(service.jwt jwt_test.py -v)
+if(NOT (JOSE AND JANSSON))
+  add_raftd_test(service.without_jwt without_jwt_test.py -v)
+endif()
+add_raftd_test(service.log_outputs log_outputs_test.py -v)

@@ -2,6 +2,7 @@
 /// The program `raftd`: one member of a cluster.
 
 #include <absl/synchronization/mutex.h>
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <grpc/grpc.h>
@@ -84,14 +85,21 @@ void take_more_files() {
   ::setrlimit(RLIMIT_NOFILE, &files);
 }
 
+// If a standard stream is closed, a data file would get its number, and the log would end up there.
+void reserve_standard_streams() {
+  for (int stream = STDIN_FILENO; stream <= STDERR_FILENO; ++stream) {
+    if (::fcntl(stream, F_GETFD) < 0) ::open("/dev/null", O_RDWR);
+  }
+}
+
 int run(const Options& options) {
-  const sigset_t signals = block_signals();
   std::atomic<int> code = 0;
   const auto stop_after = [&](const Stopped& member) {
     log_line(Gravity::error, fmt::format("fatal error: {}", member.why));
     code = member.for_good ? 2 : 1;
     ::kill(::getpid(), SIGTERM);
   };
+  ::signal(SIGPIPE, SIG_IGN);  // the log's reader may exit
   set_log_format(options.log_format);
   set_log_level(options.log_level);
   ::umask(077);  // whatever it writes has keys or values in it, a trace too
@@ -99,6 +107,7 @@ int run(const Options& options) {
     log_line(Gravity::error, opened.error());
     return 1;
   }
+  const sigset_t signals = block_signals();  // only now, because opening a FIFO can block
   if (options.insecure) {
     log_line(Gravity::warning,
              "--insecure: other hosts may connect without verified TLS. On a client or peer port, "
@@ -145,6 +154,7 @@ int run(const Options& options) {
 }
 
 int perform(int count, char** words) {
+  reserve_standard_streams();
   if (count > 1 && words[1] == std::string_view("certs"))
     return certs_command(count - 1, words + 1);
   if (count > 1 && words[1] == std::string_view("wal")) return wal_command(count - 1, words + 1);
@@ -168,6 +178,7 @@ int perform(int count, char** words) {
 // gRPC has threads that outlive its last user, so static objects are not destroyed under them.
 int main(int count, char** words) {
   const int code = raft::service::perform(count, words);
+  raft::service::flush_log_outputs();
   std::fflush(nullptr);
   std::_Exit(code);
 }

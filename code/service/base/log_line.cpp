@@ -69,8 +69,7 @@ void set_log_format(LogFormat format) { format_of_lines = format; }
 void set_log_level(Gravity lowest) { lowest_level = lowest; }
 bool log_enabled(Gravity gravity) { return gravity >= lowest_level; }
 
-void log_line(Gravity gravity, std::string_view sentence) {
-  if (!log_enabled(gravity)) return;
+std::string format_log_line(Gravity gravity, std::string_view sentence) {
   using namespace std::chrono;
   const auto now = system_clock::now();
   const auto second = fmt::gmtime(system_clock::to_time_t(now));
@@ -78,11 +77,13 @@ void log_line(Gravity gravity, std::string_view sentence) {
       fmt::format("{:%Y-%m-%dT%H:%M:%S}.{:03}Z", second,
                   duration_cast<milliseconds>(now.time_since_epoch()).count() % 1000);
   const std::string text = with_remedy_inline(sentence);
-  const std::string line =
-      format_of_lines == LogFormat::json
-          ? as_json(gravity, time, text)
-          : fmt::format("{} {:<8} {}\n", time, name_of(gravity), as_one_line(text));
-  write_to_log_outputs(line);
+  return format_of_lines == LogFormat::json
+             ? as_json(gravity, time, text)
+             : fmt::format("{} {:<8} {}\n", time, name_of(gravity), as_one_line(text));
+}
+
+void log_line(Gravity gravity, std::string_view sentence) {
+  if (log_enabled(gravity)) write_to_log_outputs(format_log_line(gravity, sentence));
 }
 
 }  // namespace raft::service

@@ -10,6 +10,7 @@
 ///     {"level":"info","ts":"2026-12-21T08:20:50.123Z","msg":"elected leader a in term 3"}
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 namespace raft::service {
@@ -28,6 +29,9 @@ void set_log_format(LogFormat format);
 void set_log_level(Gravity lowest);
 /// Whether lines of this level are written. Use it to skip formatting one on a busy path.
 bool log_enabled(Gravity gravity);
+
+/// The text that log_line() would write now, including the newline. Thread-safe.
+std::string format_log_line(Gravity gravity, std::string_view sentence);
 
 /// Writes the line whole, with control characters and invalid UTF-8 escaped. For use from any
 /// thread.
