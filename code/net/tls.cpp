@@ -42,7 +42,12 @@ std::optional<std::string> host_in(const GENERAL_NAME& name) {
   const ASN1_STRING* const value = name.type == GEN_DNS ? name.d.dNSName : name.d.iPAddress;
   const unsigned char* const bytes = ASN1_STRING_get0_data(value);
   const int size = ASN1_STRING_length(value);
-  if (name.type == GEN_DNS) return std::string(bytes, bytes + size);
+  if (name.type == GEN_DNS) {
+    // A DNS name must not pass for an IP address, or for its own beginning.
+    std::string host(bytes, bytes + size);
+    if (host.contains('\0') || is_ip_address(host)) return std::nullopt;
+    return host;
+  }
   if (size != sizeof(in_addr) && size != sizeof(in6_addr)) return std::nullopt;
   std::array<char, INET6_ADDRSTRLEN> text = {};
   ::inet_ntop(size == sizeof(in_addr) ? AF_INET : AF_INET6, bytes, text.data(), text.size());
@@ -107,7 +112,8 @@ TlsSession TlsSession::client(TlsContext context, const std::string& host) {
   if (is_ip_address(host)) {
     ensure(X509_VERIFY_PARAM_set1_ip_asc(checks, host.c_str()) == 1, "a valid IP address");
   } else {
-    X509_VERIFY_PARAM_set_hostflags(checks, X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
+    const unsigned flags = X509_VERIFY_PARAM_get_hostflags(checks);  // from the context
+    X509_VERIFY_PARAM_set_hostflags(checks, flags | X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
     ensure(X509_VERIFY_PARAM_set1_host(checks, host.data(), host.size()) == 1, "a valid host");
     std::string name = host;
     SSL_ctrl(ssl, SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, name.data());

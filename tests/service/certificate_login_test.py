@@ -14,7 +14,7 @@ from pathlib import Path
 
 from cluster import Cluster, insist
 from grpc_client import Client, Error, grpc
-from secure_cluster import certificates
+from secure_cluster import Authority, certificates
 
 RAFTD = os.path.abspath(sys.argv[1])
 
@@ -34,14 +34,41 @@ class CertificateOfRoot(unittest.TestCase):
         cluster.tell(member)
         member.start()
 
-        files = [Path(path(name)).read_bytes() for name in ("ca.crt", "root.key", "root.crt")]
-        client = self.enterContext(Client(member.client_url, grpc.ssl_channel_credentials(*files)))
+        self.url = member.client_url
+        self.authority = Authority(os.path.join(folder, "issued"), path)
+        client = self.client_with(path("root"))
         insist(lambda: client.call("Put", key=b"key"))
         client.call("UserAdd", name="root", password="secret")
         client.call("RoleAdd", name="root")
         client.call("UserGrantRole", user="root", role="root")
         client.call("AuthEnable")
         return client
+
+    def client_with(self, identity):
+        """`identity` is the path of a certificate and its key, without their extensions."""
+        files = [Path(name).read_bytes()
+                 for name in (self.authority.authority, identity + ".key", identity + ".crt")]
+        return self.enterContext(Client(self.url, grpc.ssl_channel_credentials(*files)))
+
+    @unittest.skipUnless(shutil.which("openssl"), "openssl is not installed")
+    def test_the_user_is_the_whole_of_the_last_common_name(self):
+        self.connect("--client-cert-auth")
+        utf8, bmp, bit_string = b"\x0c\x08", b"\x1e\x08", b"\x03\x08"  # a type and a length
+        table = (("/CN=Users/CN=root", None, True), ("/CN=root/CN=guest", None, False),
+                 ("/CN=root/O=team", None, True), ("/O=root", None, False),
+                 ("/CN=ROOT", None, False),
+                 ("/CN=12345678", bmp + "root".encode("utf-16-be"), True),
+                 ("/CN=12345678", bmp + b"root\0\0\0x", False),
+                 ("/CN=12345678", utf8 + b"root\0.me", False),
+                 ("/CN=root/CN=12345678", bit_string + b"\0no text", False))
+        for number, (subject, encoded, is_root) in enumerate(table):
+            with self.subTest(subject=subject, encoded=encoded):
+                identity = self.authority.sign(str(number), subject=subject)
+                if encoded:
+                    self.authority.alter(identity, utf8 + b"12345678", encoded)
+                result = self.client_with(identity).attempt("UserList")
+                self.assertEqual(not isinstance(result, Error), is_root, result)
+                self.assertNotIn("UNAVAILABLE", str(result))  # the handshake must have succeeded
 
     def test_logs_in_with_the_flag(self):
         self.assertEqual(self.connect("--client-cert-auth").call("Range", key=b"key").count, 1)

@@ -2,7 +2,9 @@
 
 import os
 import shutil
+import ssl
 import subprocess
+from pathlib import Path
 
 from cluster import PATIENCE, Cluster, Member, free_ports
 
@@ -73,6 +75,19 @@ class Authority:
         self.openssl("ca", "-batch", "-notext", "-config", self.path("ca.cnf"), "-in",
                      path + ".csr", "-out", path + ".crt", "-startdate", begin, "-enddate", end,
                      "-extensions", extensions)
+        return path
+
+    def alter(self, path, old, new):
+        """Replaces bytes in a certificate from sign() with as many others, and signs it again. This
+        makes names that openssl's options cannot express."""
+        file = Path(path + ".crt")
+        der = ssl.PEM_cert_to_DER_cert(file.read_text(encoding="ascii"))
+        assert der.count(old) == 1 and len(old) == len(new)
+        file.write_text(ssl.DER_cert_to_PEM_cert(der.replace(old, new)), encoding="ascii")
+        # openssl lets a CA sign a certificate only if it is self-signed.
+        self.openssl("x509", "-in", file, "-key", path + ".key", "-out", path + ".self")
+        self.openssl("x509", "-in", path + ".self", "-out", file, "-CA", self.authority,
+                     "-CAkey", Path(self.authority).with_suffix(".key"), "-CAcreateserial")
         return path
 
     def intermediate(self, name, **options):

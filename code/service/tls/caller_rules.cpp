@@ -10,18 +10,14 @@
 #include <set>
 #include <system_error>
 
+#include "text/readable.h"
+
 namespace raft::service {
 namespace {
 
 struct CloseBio {
   void operator()(BIO* file) const { BIO_free(file); }
 };
-
-bool is_valid_for(X509& certificate, const std::string& host) {
-  constexpr unsigned only_alternatives = X509_CHECK_FLAG_NEVER_CHECK_SUBJECT;
-  return X509_check_ip_asc(&certificate, host.c_str(), 0) == 1 ||
-         X509_check_host(&certificate, host.data(), host.size(), only_alternatives, nullptr) == 1;
-}
 
 struct ListsInFile {
   std::vector<RevocationList> lists;
@@ -49,15 +45,30 @@ ListsInFile read_lists(const std::string& file) {
 
 std::string common_name_of(X509& certificate) {
   X509_NAME* const subject = X509_get_subject_name(&certificate);
-  const int at = X509_NAME_get_index_by_NID(subject, NID_commonName, -1);
+  int at = -1;
+  for (int next = -1; (next = X509_NAME_get_index_by_NID(subject, NID_commonName, at)) >= 0;) {
+    at = next;
+  }
   if (at < 0) return "";
   unsigned char* text = nullptr;
   const int size =
       ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(X509_NAME_get_entry(subject, at)));
-  if (size < 0) return "";
+  if (size < 0) {
+    ERR_clear_error();
+    return "";
+  }
   const std::string name(reinterpret_cast<const char*>(text), static_cast<std::size_t>(size));
   OPENSSL_free(text);
   return name;
+}
+
+bool is_valid_for(X509& certificate, const std::string& host) {
+  constexpr int not_an_address = -2;
+  const int matches_address = X509_check_ip_asc(&certificate, host.c_str(), 0);
+  if (matches_address != not_an_address) return matches_address == 1;
+  constexpr unsigned flags =
+      X509_CHECK_FLAG_NEVER_CHECK_SUBJECT | X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS;
+  return X509_check_host(&certificate, host.data(), host.size(), flags, nullptr) == 1;
 }
 
 std::vector<RevocationList> revocation_lists_in(const std::string& file) {
@@ -88,7 +99,8 @@ std::expected<void, std::string> verify_signatures(const std::vector<RevocationL
 
 std::optional<std::string> CallerRules::objection_to(X509& certificate, bool is_own) {
   if (is_own && !is_allowed(certificate)) {
-    return "the certificate with common name '" + common_name_of(certificate) + "' is not allowed";
+    return "the certificate with common name '" + readable(common_name_of(certificate)) +
+           "' is not allowed";
   }
   if (is_revoked(certificate)) return "the certificate was revoked";
   return std::nullopt;

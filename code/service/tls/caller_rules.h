@@ -25,8 +25,12 @@ struct FreeRevocationList {
 };
 using RevocationList = std::unique_ptr<X509_CRL, FreeRevocationList>;
 
-/// The first common name in the certificate's subject, or an empty string.
+/// The last common name in the certificate's subject, which is the most specific one and the one
+/// that etcd uses. It is in UTF-8 and keeps any NUL. Empty if there is none, or it is not text.
 std::string common_name_of(X509& certificate);
+
+/// Whether a subject alternative name of the right type matches this host name or IP address.
+bool is_valid_for(X509& certificate, const std::string& host);
 
 /// All that are in a file, in PEM or DER. None: it has none, or cannot be read.
 std::vector<RevocationList> revocation_lists_in(const std::string& file);

@@ -5,14 +5,15 @@
 #include <openssl/bio.h>
 #include <openssl/err.h>
 #include <openssl/pem.h>
+#include <openssl/x509v3.h>
 
 #include <functional>
 #include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "service/tls/caller_rules.h"
+#include "service/tls/certificate_names.h"
 
 namespace raft::service {
 namespace {
@@ -45,24 +46,42 @@ void add(const grpc::string_ref& pem, Certificates& certificates) {
   ERR_clear_error();
 }
 
+bool has_dns_names(X509& certificate) {
+  auto* const names = static_cast<GENERAL_NAMES*>(
+      X509_get_ext_d2i(&certificate, NID_subject_alt_name, nullptr, nullptr));
+  bool found = false;
+  for (int i = 0; i < sk_GENERAL_NAME_num(names); ++i) {
+    found = found || sk_GENERAL_NAME_value(names, i)->type == GEN_DNS;
+  }
+  GENERAL_NAMES_free(names);
+  return found;
+}
+
+// The rule of gRPC's own verifier, which however takes the first common name, and ends a name at
+// its first NUL.
+bool names_server(X509& certificate, const std::string& host) {
+  return is_valid_for(certificate, host) ||
+         (!has_dns_names(certificate) && is_named({common_name_of(certificate)}, host));
+}
+
 // Looks at a certificate whose signature is right.
 class Verifier final : public ExternalCertificateVerifier {
  public:
   /// @param called  it is that of who is called, and must be valid for his address. Who calls has
   ///                no fixed one
-  Verifier(const TlsFiles& files, bool called) : rules_(files) {
-    if (called) address_.emplace();
-  }
+  Verifier(const TlsFiles& files, bool called) : rules_(files), called_(called) {}
 
-  bool Verify(TlsCustomVerificationCheckRequest* request, std::function<void(grpc::Status)> later,
+  bool Verify(TlsCustomVerificationCheckRequest* request, std::function<void(grpc::Status)>,
               grpc::Status* status) override {
-    if (address_ && (!address_->Verify(request, std::move(later), status) || !status->ok())) {
-      return true;
-    }
     // The chain has the first one only in what a client sees.
     Certificates shown;
     add(request->peer_cert(), shown);
     add(request->peer_cert_full_chain(), shown);
+    const std::string host(request->target_name().data(), request->target_name().size());
+    if (called_ && (shown.empty() || !names_server(*shown.front(), host))) {
+      *status = {grpc::StatusCode::UNAUTHENTICATED, "the certificate is not valid for " + host};
+      return true;
+    }
     for (std::size_t i = 0; i < shown.size(); ++i) {
       if (const auto objection = rules_.objection_to(*shown[i], i == 0)) {
         *status = {grpc::StatusCode::UNAUTHENTICATED, *objection};
@@ -74,7 +93,7 @@ class Verifier final : public ExternalCertificateVerifier {
 
  private:
   CallerRules rules_;
-  std::optional<HostNameCertificateVerifier> address_;
+  bool called_;
 };
 
 }  // namespace
