@@ -18,6 +18,8 @@ REPLACED = {f"code/service/{name}.h" for name in """
     election_service joining key_value_service lease_keeper lease_service lock_service logins
     maintenance_service member member_parts observation on_behalf outcome peer_service peers
     queue_call reading stream watch_desk watch_service""".split()}
+# These replaced private functions of gRPC inside raftd, and were in no library either.
+REPLACED |= {"code/service/rpc/callback_threads.h", "code/service/tls/tls_endpoint.h"}
 
 
 def headers(release: str) -> list[str]:

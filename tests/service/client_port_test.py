@@ -128,15 +128,30 @@ class WithTls(WithoutTls):
     def assert_admitted(self, identity, admitted):
         """For both protocols."""
         found = [self.protocol(["h2"], PREFACE, identity),
-                 self.protocol(["h2", "http/1.1"], GET, identity)]
+                 self.protocol(["http/1.1"], GET, identity)]
         self.assertEqual(found, ["grpc", "http"] if admitted else [None, None], identity)
 
     def test_the_alpn_list_or_else_the_first_bytes_select_the_protocol(self):
-        self.start()
+        self.start({"--listen-client-http-urls": "none"})
         for alpn in (["h2"], ["grpc-exp", "h2"], ["h2", "http/1.1"], ["http/1.1", "h2"], []):
             self.assertEqual(self.protocol(alpn, PREFACE), "grpc", alpn)
         for alpn in ([], ["http/1.1"], ["h2", "http/1.1"], ["http/1.0"]):
             self.assertEqual(self.protocol(alpn, GET), "http", alpn)
+
+    def test_a_proxy_that_offers_both_versions_gets_h2_if_http_has_its_own_tls_port(self):
+        def selected(alpn, port=None):
+            return self.connect(self.context(alpn), port=port).selected_alpn_protocol()
+        self.start()
+        for alpn in (["h2", "http/1.1"], ["http/1.1", "h2"]):
+            self.assertEqual(selected(alpn), "h2")
+            self.assertEqual(self.protocol(alpn, PREFACE), "grpc")
+            self.assertEqual(selected(alpn, self.member.http_port), "http/1.1")
+        for alpn in (["http/1.1"], []):
+            self.assertEqual(self.protocol(alpn, GET), "http")
+        self.member.stop()
+        # Remote HTTP clients cannot use a plaintext loopback port.
+        self.start({"--listen-client-http-urls": self.member.http_url.replace("https", "http")})
+        self.assertIsNone(selected(["h2", "http/1.1"]))
 
     def test_plaintext_loopback_urls_may_stand_beside_https(self):
         plain, plain_http = free_ports(2)

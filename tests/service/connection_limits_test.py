@@ -9,7 +9,6 @@ import concurrent.futures
 import contextlib
 import json
 import os
-import pathlib
 import resource
 import ssl
 import struct
@@ -19,16 +18,11 @@ import time
 import unittest
 
 from cluster import PATIENCE, b64, wait_until
-from light_client import DATA, HEADERS, RST_STREAM, Connection, field, frame
-from single_member import MEBIBYTE, RAFTD, SingleMember, etcdrpc, grpc, post, read_until
+from light_client import CONTINUATION, DATA, HEADERS, RST_STREAM, Connection, field, frame
+from single_member import MEBIBYTE, SingleMember, etcdrpc, grpc, post, read_until
 
 WATCH = post("/v3/watch", {"create_request": {"key": b64("key")}})
 TOO_MANY = "etcdserver: too many requests"
-
-
-def is_grpc_1_51():
-    """Whether raftd is linked dynamically with that version."""
-    return b"libgrpc++.so.1.51\0" in pathlib.Path(RAFTD).read_bytes()
 
 
 class Connections(SingleMember):
@@ -186,10 +180,22 @@ class Tls(SingleMember):
     """With TLS, gRPC does not see the client's address, but the limits must still apply to it."""
 
     tls = True
-    files_per_connection = 1 if is_grpc_1_51() else 3
+    files_per_connection = 3  # the client's socket and the relay's socket pair
     raw_client = Streams.raw_client
     test_incomplete_calls = (
         Streams.test_calls_whose_request_never_arrives_are_bounded_across_connections)
+
+    def test_a_grpc_connection_needs_three_files_and_an_http_connection_one(self):
+        self.start()
+        self.put(self.channel(), b"key")
+        before = self.open_files()
+        for _ in range(20):
+            self.put(self.channel(), b"key")
+        with_grpc = self.open_files()
+        for _ in range(20):
+            read_until(self.send(WATCH), b'"created":true')
+        self.assertEqual(round((with_grpc - before) / 20), self.files_per_connection)
+        self.assertEqual(round((self.open_files() - with_grpc) / 20), 1)
 
     def test_the_files_of_connections_count_toward_the_limit_and_are_released(self):
         self.start(launcher=["prlimit", "--nofile=200"])
@@ -229,32 +235,23 @@ class Tls(SingleMember):
         self.assertEqual(self.count("key"), 1)
 
 
-class RelayedTls(Tls):
-    """The same through a relay, as with versions of gRPC other than 1.51."""
-
-    files_per_connection = 3
-
-    def setUp(self):
-        super().setUp()
-        self.member.variables = {"RAFT_TLS_RELAY": "1"}
-
-
-class Threads(SingleMember):
-    """raftd replaces gRPC's callback threads, and a busy one does not hold up other clients."""
-
-    @unittest.skipUnless(is_grpc_1_51(), "raftd replaces them only in gRPC 1.51")
-    def test_raftd_runs_the_callbacks(self):
-        self.start()
-        self.put(self.channel(), b"key")
-        tasks = pathlib.Path(f"/proc/{self.member.process.pid}/task")
-        names = []
-        for task in tasks.iterdir():
-            with contextlib.suppress(OSError):  # the thread has ended
-                names.append((task / "comm").read_text(encoding="utf-8").strip())
-        self.assertIn("grpc-callbacks", names)
-        self.assertNotIn("nexting_thread", names)
+class Floods(SingleMember):
+    """One connection that never stops sending."""
 
     raw_client = Streams.raw_client
+
+    def test_an_endless_header_is_not_stored_and_so_startup_gives_no_warning(self):
+        self.start()
+        before = self.peak_memory()
+        client = self.raw_client("/etcdserverpb.KV/Range", b"")
+        fields = (b"\x00\x01x\x7f\xe1\x06" + b"y" * 992) * 8
+        with contextlib.suppress(ConnectionError):
+            client.socket.sendall(frame(HEADERS, 0, 1, client.headers))
+            for _ in range(128):
+                client.socket.sendall(frame(CONTINUATION, 0, 1, fields) * 128)  # about 1 MiB
+        self.put(self.channel(), b"key")
+        self.assertLess(self.peak_memory() - before, 64 * MEBIBYTE)
+        self.assertNotIn("header guard", self.member.log())
 
     def test_a_connection_that_never_runs_dry_does_not_block_others(self):
         self.start()

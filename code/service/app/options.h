@@ -41,6 +41,8 @@ struct Options {
   /// The http:// URLs beside https:// ones. The other lists use `client_tls` and `http_tls`.
   std::vector<std::string> plaintext_client_addresses = {};
   std::vector<std::string> plaintext_http_addresses = {};
+  /// --listen-client-http-urls names an https:// URL. The default HTTP port does not count.
+  bool http_has_own_tls_port = false;
 };
 
 /// Reads the command line, and what stands elsewhere (app/load_config.h). What there is to

@@ -39,7 +39,7 @@ class Process::Ports {
     auto for_clients = GrpcListener::start(
         {with_ipv6_wildcards(options.client_addresses), options.client_tls, options.limits,
          options.member.most_bytes_per_request, metrics != nullptr ? &metrics->grpc : nullptr,
-         with_ipv6_wildcards(options.plaintext_client_addresses)},
+         with_ipv6_wildcards(options.plaintext_client_addresses), options.http_has_own_tls_port},
         services, absent_);
     if (!for_clients) return std::unexpected(for_clients.error());
     client_server_ = *std::move(for_clients);

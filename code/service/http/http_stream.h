@@ -26,7 +26,7 @@ class HttpStream {
     if (!tls) return;
     const int file = tcp_.native_handle();
     tls_ = std::make_unique<TlsStream>(TlsContext(tls, tls->native_handle()), file,
-                                       caller_name(file), false);
+                                       caller_name(file), Http2::never);
   }
   /// Continues a TLS connection that another listener has started on the same socket.
   void adopt(std::unique_ptr<TlsStream> tls) { tls_ = std::move(tls); }
@@ -50,9 +50,7 @@ class HttpStream {
     const boost::asio::mutable_buffer first = *boost::asio::buffer_sequence_begin(buffers);
     async_tls(
         tcp_,
-        [this, first] {
-          return tls_->read({static_cast<char*>(first.data()), first.size()});
-        },
+        [this, first] { return tls_->read({static_cast<char*>(first.data()), first.size()}); },
         std::forward<Handler>(handler));
   }
   template <class Buffers, class Handler>
@@ -76,8 +74,7 @@ class HttpStream {
       then();
     };
     if (!tls_) return finish({}, 0);
-    async_tls(
-        tcp_, [this] { return tls_->shutdown(); }, std::move(finish));
+    async_tls(tcp_, [this] { return tls_->shutdown(); }, std::move(finish));
   }
   void close() {
     boost::system::error_code ignored;

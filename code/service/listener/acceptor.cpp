@@ -241,10 +241,11 @@ Acceptor::Room Acceptor::find_room(int socket, int file) {
   const tcp::endpoint caller = caller_at(socket);
   limit_warning_.log(fmt::format(
       "rejected a connection from {}: the limit of {} open files for connections is reached. Check "
-      "for clients that leak connections, or raise 'ulimit -n' up to 32768",
+      "for clients that leak connections, or raise 'ulimit -Hn' up to 32768 (81920 with TLS)",
       caller.address().to_string(), most_files_));
-  // Two acceptors share the excess, and their owners take a moment to close what was shut down.
-  if (file >= most_files_ + 4 * max_excess_) return Room::none;
+  // An excess connection has up to three files on the client port, and one on an HTTP port. The
+  // other two are slack, because the owners take a moment to close what was shut down.
+  if (file >= most_files_ + 6 * max_excess_) return Room::none;
   const auto is_same = [&](const ExcessConnection& other) {
     return other.file == socket && other.caller == caller;
   };

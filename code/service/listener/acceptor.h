@@ -67,6 +67,8 @@ class Acceptor {
 
   /// Of the first address.
   std::uint16_t port() const { return ports_.front().acceptor.local_endpoint().port(); }
+  /// The file descriptor of the first address.
+  int listening_socket() { return ports_.front().acceptor.native_handle(); }
 
  private:
   struct Port {

@@ -70,10 +70,12 @@ class UnroutedTlsConnection : public std::enable_shared_from_this<UnroutedTlsCon
  public:
   using Socket = boost::asio::ip::tcp::socket;
 
-  UnroutedTlsConnection(Socket socket, const TlsPolicy& policy, TlsRouteHandler handler)
+  UnroutedTlsConnection(Socket socket, const TlsPolicy& policy, Http2 http2,
+                        TlsRouteHandler handler)
       : socket_(std::move(socket)),
         timer_(socket_.get_executor()),
         policy_(policy),
+        http2_(http2),
         handler_(std::move(handler)) {}
 
   void start(std::chrono::milliseconds timeout) {
@@ -100,7 +102,7 @@ class UnroutedTlsConnection : public std::enable_shared_from_this<UnroutedTlsCon
     if (!std::exchange(waited_, true)) return {Status::wants_read};
     if (!tls_) {
       const int file = socket_.native_handle();
-      tls_ = std::make_unique<TlsStream>(policy_.context(), file, caller_name(file), true);
+      tls_ = std::make_unique<TlsStream>(policy_.context(), file, caller_name(file), http2_);
     }
     if (!protocol_) {
       if (const auto result = tls_->handshake(); result.status != Status::done) return result;
@@ -127,6 +129,7 @@ class UnroutedTlsConnection : public std::enable_shared_from_this<UnroutedTlsCon
   Socket socket_;
   boost::asio::steady_timer timer_;
   const TlsPolicy& policy_;
+  Http2 http2_;
   TlsRouteHandler handler_;
   std::unique_ptr<TlsStream> tls_;
   bool waited_ = false;
@@ -143,9 +146,9 @@ void route_connection(boost::asio::ip::tcp::socket socket, std::chrono::millisec
       ->wait_for_first_byte();
 }
 
-void route_tls_connection(boost::asio::ip::tcp::socket socket, const TlsPolicy& policy,
+void route_tls_connection(boost::asio::ip::tcp::socket socket, const TlsPolicy& policy, Http2 http2,
                           std::chrono::milliseconds timeout, TlsRouteHandler handler) {
-  std::make_shared<UnroutedTlsConnection>(std::move(socket), policy, std::move(handler))
+  std::make_shared<UnroutedTlsConnection>(std::move(socket), policy, http2, std::move(handler))
       ->start(timeout);
 }
 

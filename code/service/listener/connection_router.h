@@ -25,7 +25,7 @@ using TlsRouteHandler =
 
 /// The same after a TLS handshake, by the negotiated protocol or else the first decrypted bytes. A
 /// client that is still silent after `timeout` counts as HTTP. `policy` must outlive the socket.
-void route_tls_connection(boost::asio::ip::tcp::socket socket, const TlsPolicy& policy,
+void route_tls_connection(boost::asio::ip::tcp::socket socket, const TlsPolicy& policy, Http2 http2,
                           std::chrono::milliseconds timeout, TlsRouteHandler handler);
 
 }  // namespace raft::service

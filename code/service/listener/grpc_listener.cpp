@@ -13,7 +13,6 @@
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
-#include <cstdlib>
 #include <limits>
 #include <mutex>
 #include <set>
@@ -24,7 +23,6 @@
 #include "service/listener/client_call.h"
 #include "service/listener/connection_router.h"
 #include "service/listener/header_probe.h"
-#include "service/tls/tls_endpoint.h"
 #include "service/tls/tls_policy.h"
 #include "service/tls/tls_relay.h"
 
@@ -50,6 +48,9 @@ void limit(grpc::ServerBuilder& builder, const GrpcListener::Settings& settings)
   const ClientLimits& limits = settings.limits;
   number(GRPC_ARG_MAX_CONCURRENT_STREAMS, limits.streams);
   number(GRPC_ARG_MAX_METADATA_SIZE, limits.header_bytes);
+#ifdef GRPC_ARG_ABSOLUTE_MAX_METADATA_SIZE  // newer versions only sometimes enforce the limit above
+  number(GRPC_ARG_ABSOLUTE_MAX_METADATA_SIZE, limits.header_bytes);
+#endif
   time(GRPC_ARG_SERVER_HANDSHAKE_TIMEOUT_MS, limits.greeting);
   time(GRPC_ARG_MAX_CONNECTION_IDLE_MS, limits.idle);
   time(GRPC_ARG_KEEPALIVE_TIME_MS, limits.between_pings);
@@ -86,6 +87,7 @@ void warn_if_unguarded(grpc::Server& server) {
 
 GrpcListener::GrpcListener(const Settings& settings)
     : handshake_timeout_(settings.limits.greeting),
+      http2_(settings.http_has_own_tls_port ? Http2::preferred : Http2::for_grpc_clients),
       acceptor_(context_, share_of_clients, [this](Acceptor::Socket socket, bool over_limit) {
         if (tls_) return route_tls(std::move(socket), over_limit);
         route(http_, std::move(socket), over_limit);
@@ -112,6 +114,7 @@ std::expected<std::unique_ptr<GrpcListener>, std::string> GrpcListener::start(
     auto policy = TlsPolicy::shared(settings.tls, TlsSide::client);
     if (!policy) return std::unexpected(policy.error());
     made->tls_ = *std::move(policy);
+    made->relays_ = std::make_unique<TlsRelays>();
   }
   auto bound = made->listen(settings.addresses, {});
   if (bound) {
@@ -123,7 +126,7 @@ std::expected<std::unique_ptr<GrpcListener>, std::string> GrpcListener::start(
   if (!bound) return std::unexpected(bound.error());
   grpc::ServerBuilder builder;
   limit(builder, settings);
-  builder.SetResourceQuota(made->quota_.Resize(most_bytes_waiting));
+  builder.SetResourceQuota(grpc::ResourceQuota("requests").Resize(most_bytes_waiting));
   auto calls = std::make_unique<ClientCalls>(settings.limits.streams, settings.metrics);
   made->calls_ = calls.get();
   builder.SetContextAllocator(std::move(calls));
@@ -140,11 +143,6 @@ std::expected<std::unique_ptr<GrpcListener>, std::string> GrpcListener::start(
   made->server_ = builder.BuildAndStart();
   if (!made->server_) return std::unexpected("gRPC cannot start. GRPC_VERBOSITY=ERROR shows why");
   warn_if_unguarded(*made->server_);
-  // The variable lets tests reach the relay in every build.
-  if (made->tls_ &&
-      (std::getenv("RAFT_TLS_RELAY") != nullptr || !supports_tls_endpoints(*made->grpc_))) {
-    made->relays_ = std::make_unique<TlsRelays>();
-  }
   made->flood_watcher_ =
       std::jthread([self = made.get(), statistics = CallStatistics()](const std::stop_token& stop) {
         self->watch_for_floods(stop, statistics);
@@ -182,11 +180,13 @@ void GrpcListener::route_tls(Acceptor::Socket socket, bool over_limit) {
       http_.after_handshake(routed.release(), std::move(tls), over_limit);
     }
   };
-  route_tls_connection(std::move(socket), *tls_, handshake_timeout_, serve);
+  route_tls_connection(std::move(socket), *tls_, http2_, handshake_timeout_, serve);
 }
 
 void GrpcListener::serve_grpc(Acceptor::Socket socket, bool over_limit) {
-  calls_->set_over_limit(grpc_name_of(caller_at(socket.native_handle())), over_limit);
+  const auto address = caller_at(socket.native_handle());
+  if (address.port() == 0) return;  // already disconnected
+  calls_->set_over_limit(grpc_name_of(address), over_limit);
   boost::system::error_code ignored;  // if it has gone already, gRPC will see that
   socket.native_non_blocking(true, ignored);
   socket.set_option(boost::asio::ip::tcp::no_delay(true), ignored);
@@ -200,15 +200,6 @@ void GrpcListener::serve_grpc_tls(Acceptor::Socket socket, std::unique_ptr<TlsSt
   RelayedClient client{grpc_name_of(address), address, socket.local_endpoint(error).port(),
                        tls->common_name()};
   if (error || address.port() == 0) return;  // already disconnected
-  if (relays_) return relay_grpc(std::move(socket), std::move(tls), std::move(client), over_limit);
-  calls_->set_over_limit(client.name, over_limit);
-  if (socket.native_non_blocking(true, error)) return;
-  serve_tls_endpoint(*grpc_, quota_, socket.release(), std::move(tls), std::move(client));
-}
-
-void GrpcListener::relay_grpc(Acceptor::Socket socket, std::unique_ptr<TlsStream> tls,
-                              RelayedClient client, bool over_limit) {
-  const auto address = client.address;
   const auto warn = [&] {
     const std::string reason = std::generic_category().message(errno);
     relay_warning_.log(fmt::format("closed connection {}: cannot set up a Unix socket for it: {}",
@@ -234,6 +225,7 @@ void GrpcListener::relay_grpc(Acceptor::Socket socket, std::unique_ptr<TlsStream
 
 void GrpcListener::give_to_grpc(int socket) {
   grpc::experimental::ExternalConnectionAcceptor::NewConnectionParameters accepted;
+  accepted.listener_fd = acceptor_.listening_socket();  // newer versions of gRPC reject -1
   accepted.fd = socket;
   grpc_->HandleNewConnection(&accepted);
 }

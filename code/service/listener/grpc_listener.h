@@ -4,7 +4,6 @@
 /// It limits the files, memory and handshake time that a client can use.
 
 #include <grpcpp/channel.h>
-#include <grpcpp/resource_quota.h>
 #include <grpcpp/server.h>
 #include <grpcpp/server_builder.h>
 
@@ -22,13 +21,13 @@
 #include "service/listener/call_statistics.h"
 #include "service/listener/client_limits.h"
 #include "service/listener/http_handoff.h"
+#include "service/tls/tls_context.h"
 #include "service/tls/tls_files.h"
 
 namespace raft::service {
 
 class ClientCalls;
 class GrpcMetrics;
-struct RelayedClient;
 class TlsPolicy;
 class TlsRelays;
 
@@ -41,6 +40,7 @@ class GrpcListener {
     std::size_t most_bytes_per_request = 0;
     GrpcMetrics* metrics = nullptr;  ///< may be null, and must otherwise outlive the listener
     std::vector<std::string> plaintext_addresses = {};  ///< more addresses, which do not use `tls`
+    bool http_has_own_tls_port = false;  ///< so a client that offers both versions gets HTTP/2
   };
 
   /// Binds the addresses. Connections wait there until `accept` is called.
@@ -68,19 +68,17 @@ class GrpcListener {
   void route_tls(Acceptor::Socket socket, bool over_limit);
   void serve_grpc(Acceptor::Socket socket, bool over_limit);
   void serve_grpc_tls(Acceptor::Socket socket, std::unique_ptr<TlsStream> tls, bool over_limit);
-  void relay_grpc(Acceptor::Socket socket, std::unique_ptr<TlsStream> tls, RelayedClient client,
-                  bool over_limit);
   void give_to_grpc(int socket);
   void watch_for_floods(const std::stop_token& stop, CallStatistics statistics);
   void expel(const Cancellations::Offenders& offenders);
 
   std::chrono::milliseconds handshake_timeout_;
+  Http2 http2_;
   ClientCalls* calls_ = nullptr;  // owned by the server
   HttpHandoff http_;
   HttpHandoff plaintext_http_;
-  grpc::ResourceQuota quota_{"requests"};
   std::shared_ptr<TlsPolicy> tls_;     // null without certificates
-  std::unique_ptr<TlsRelays> relays_;  // null if TLS needs none
+  std::unique_ptr<TlsRelays> relays_;  // likewise
   std::unique_ptr<grpc::experimental::ExternalConnectionAcceptor> grpc_;
   std::unique_ptr<grpc::Server> server_;
   ThrottledWarning relay_warning_;

@@ -3,7 +3,6 @@
 #include <chrono>
 #include <variant>
 
-#include "service/rpc/callback_threads.h"
 #include "service/tls/tls_relay.h"
 
 namespace raft::service {
@@ -40,28 +39,7 @@ member::RequestContext Backend::context_of(const CallContext& call) {
 }
 
 void Backend::submit(const CallContext& call, member::Request request, member::Callback callback) {
-  member::RequestContext context = context_of(call);
-  // A serializable read has no Raft round to share.
-  const auto* const read = std::get_if<member::ReadRequest>(&request);
-  if (read != nullptr && read->serializable) {
-    return runtime_.submit(std::move(request), std::move(context), std::move(callback));
-  }
-  std::unique_lock lock(batch_mutex_);
-  batch_.push_back({std::move(request), std::move(context), std::move(callback)});
-  if (batch_.size() > 1) return;
-  lock.unlock();
-  run_when_idle([this] { post_batch(); });
-}
-
-void Backend::post_batch() {
-  std::unique_lock lock(batch_mutex_);
-  std::vector<Submission> batch = std::exchange(batch_, {});
-  lock.unlock();
-  runtime_.post([batch = std::move(batch)](member::Member& member) mutable {
-    for (auto& [request, context, callback] : batch) {
-      member.submit(std::move(request), std::move(context), std::move(callback));
-    }
-  });
+  runtime_.submit(std::move(request), context_of(call), std::move(callback));
 }
 
 Unary* Backend::serve(ClientCall& call, member::Request request, Responder respond) {

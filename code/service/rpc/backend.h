@@ -7,11 +7,9 @@
 #include <rpc.pb.h>
 
 #include <functional>
-#include <mutex>
 #include <string>
 #include <type_traits>
 #include <utility>
-#include <vector>
 
 #include "member/member.h"
 #include "net/event_loop.h"
@@ -42,8 +40,7 @@ class Backend {
   member::RequestContext context_of(const CallContext& call);
 
   /// Submits a unary call's request. `callback` runs on the loop's thread, and must finish the
-  /// call. Requests that arrive together reach the loop together, and share a wake-up and a Raft
-  /// round.
+  /// call.
   void submit(const CallContext& call, member::Request request, member::Callback callback);
   /// Submits the request, and finishes the call with the error or with `respond`'s status.
   Unary* serve(ClientCall& call, member::Request request, Responder respond);
@@ -64,18 +61,8 @@ class Backend {
   FairShares& shares() { return shares_; }
 
  private:
-  struct Submission {
-    member::Request request;
-    member::RequestContext context;
-    member::Callback callback;
-  };
-
-  void post_batch();
-
   Runtime& runtime_;
   bool certificate_users_;
-  std::mutex batch_mutex_;
-  std::vector<Submission> batch_;
   FairShares shares_;
   net::EventLoop encoder_;
   WriteScheduler writes_;

@@ -12,11 +12,10 @@
 #include <vector>
 
 #include "net/event_loop.h"
-#include "service/rpc/callback_threads.h"
 
 namespace raft::service {
 
-/// Runs each task once, on one of its threads or in help(). Tasks may overlap. Thread-safe.
+/// Runs each task once, on one of its threads. Tasks may overlap. Thread-safe.
 class WriteScheduler {
  public:
   WriteScheduler() : threads_(std::clamp(std::thread::hardware_concurrency(), 1U, 4U)) {
@@ -37,31 +36,21 @@ class WriteScheduler {
     if (needs_thread) changed_.notify_one();
   }
 
-  /// Runs the oldest task, and returns false if there is none. The write's callback usually runs
-  /// here too, because waking a gRPC thread for it would cost as much as the write.
-  bool help() {
-    std::unique_lock lock(mutex_);
-    if (tasks_.empty()) return false;
-    net::EventLoop::Task task = std::move(tasks_.front());
-    tasks_.pop_front();
-    lock.unlock();
-    run_with_completion(std::move(task));
-    return true;
-  }
-
  private:
   static constexpr std::size_t tasks_per_thread = 32;  // fewer are not worth another wake-up
 
   void work() {
-    while (wait_for_task()) {
-      while (help()) continue;
-    }
+    while (net::EventLoop::Task task = next_task()) task();
   }
 
-  bool wait_for_task() {
+  // Empty once the scheduler is stopping and no task is left.
+  net::EventLoop::Task next_task() {
     std::unique_lock lock(mutex_);
     changed_.wait(lock, [this] { return stopping_ || !tasks_.empty(); });
-    return !tasks_.empty();
+    if (tasks_.empty()) return {};
+    net::EventLoop::Task task = std::move(tasks_.front());
+    tasks_.pop_front();
+    return task;
   }
 
   std::mutex mutex_;

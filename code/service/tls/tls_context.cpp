@@ -4,6 +4,7 @@
 #include <openssl/err.h>
 #include <openssl/pem.h>
 #include <openssl/ssl.h>
+#include <openssl/x509v3.h>
 
 #include <algorithm>
 #include <array>
@@ -21,7 +22,6 @@ namespace raft::service {
 namespace {
 
 using Loaded = std::expected<void, std::string>;
-using X509Pointer = std::unique_ptr<X509, void (*)(X509*)>;
 using BioPointer = std::unique_ptr<BIO, int (*)(BIO*)>;
 
 // ---- files
@@ -50,18 +50,6 @@ std::unexpected<std::string> invalid_pem(const std::string& file, std::string_vi
   ERR_clear_error();
   return std::unexpected(fmt::format(
       "{}: cannot read a PEM {}. Check that the file is complete and not encrypted", file, what));
-}
-
-// Empty if there is none, or if one is malformed, as in a file that is half written.
-std::vector<X509Pointer> parse_certificates(const std::string& pem) {
-  std::vector<X509Pointer> certificates;
-  const BioPointer in = bio_of(pem);
-  while (X509* const one = PEM_read_bio_X509_AUX(in.get(), nullptr, no_password, nullptr)) {
-    certificates.emplace_back(one, X509_free);
-  }
-  if (ERR_GET_REASON(ERR_peek_last_error()) != PEM_R_NO_START_LINE) certificates.clear();
-  ERR_clear_error();
-  return certificates;
 }
 
 Loaded use_key_pair(SSL_CTX* context, const TlsFiles& files, const TlsPem& pem) {
@@ -103,7 +91,7 @@ Loaded use_trusted(SSL_CTX* context, const TlsFiles& files, const TlsPem& pem, T
 
 // Leaves the reason in OpenSSL's error queue, for the log.
 int reject_certificate(const X509* certificate, const std::string& reason) {
-  std::array<char, 128> subject = {};
+  std::array<char, 512> subject = {};
   if (certificate != nullptr) {
     X509_NAME_oneline(X509_get_subject_name(certificate), subject.data(), subject.size());
   }
@@ -170,17 +158,20 @@ class OfferedProtocols {
   std::vector<std::string_view> names_;
 };
 
-// Only gRPC is served over HTTP/2. A client that offers both versions may be curl or a gRPC proxy,
-// so nothing is selected, and its first bytes decide. Only gRPC clients offer "grpc-exp".
+// A connection's application data points to the element that is its rule.
+constinit std::array http2_rules = {Http2::never, Http2::for_grpc_clients, Http2::preferred};
+
 int select_client_protocol(SSL* connection, const unsigned char** selected, unsigned char* size,
                            const unsigned char* list, unsigned list_size, void*) {
   const OfferedProtocols offered(list, list_size);
-  if (SSL_get_app_data(connection) == nullptr || !offered.has("h2")) {
-    return offered.select("http/1.1", selected, size);
-  }
+  const auto* const data = static_cast<const Http2*>(SSL_get_app_data(connection));
+  const Http2 rule = data != nullptr ? *data : Http2::never;
+  if (rule == Http2::never || !offered.has("h2")) return offered.select("http/1.1", selected, size);
+  // Only gRPC clients offer "grpc-exp".
   const bool ambiguous =
       (offered.has("http/1.1") || offered.has("http/1.0")) && !offered.has("grpc-exp");
-  return ambiguous ? SSL_TLSEXT_ERR_NOACK : offered.select("h2", selected, size);
+  if (ambiguous && rule != Http2::preferred) return SSL_TLSEXT_ERR_NOACK;
+  return offered.select("h2", selected, size);
 }
 
 // h2 lets a gRPC client get far enough to be told that it has the wrong port.
@@ -202,6 +193,17 @@ Loaded read_trusted(const TlsFiles& files, TlsPem& pem) {
   return files.anchors().empty() ? Loaded() : read_pem_file(files.anchors(), pem.trusted);
 }
 
+std::vector<X509Pointer> parse_certificates(const std::string& pem) {
+  std::vector<X509Pointer> certificates;
+  const BioPointer in = bio_of(pem);
+  while (X509* const one = PEM_read_bio_X509_AUX(in.get(), nullptr, no_password, nullptr)) {
+    certificates.emplace_back(one, X509_free);
+  }
+  if (ERR_GET_REASON(ERR_peek_last_error()) != PEM_R_NO_START_LINE) certificates.clear();
+  ERR_clear_error();
+  return certificates;
+}
+
 std::expected<TlsContext, std::string> make_tls_context(const TlsFiles& files, const TlsPem& pem,
                                                         TlsSide side,
                                                         std::shared_ptr<CallerRules> rules) {
@@ -217,6 +219,8 @@ std::expected<TlsContext, std::string> make_tls_context(const TlsFiles& files, c
   SSL_CTX_set_session_cache_mode(raw, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_options(raw, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION);
   SSL_CTX_set_num_tickets(raw, 0);
+  // OpenSSL would otherwise accept any common name as the host of a peer that we dial.
+  X509_VERIFY_PARAM_set_hostflags(SSL_CTX_get0_param(raw), X509_CHECK_FLAG_NEVER_CHECK_SUBJECT);
   SSL_CTX_set_alpn_select_cb(
       raw, side == TlsSide::client ? select_client_protocol : select_peer_protocol, nullptr);
   Loaded done = apply_tls_limits(*raw);
@@ -234,7 +238,9 @@ Loaded check_loadable(const TlsFiles& files) {
   return context ? Loaded() : std::unexpected(context.error());
 }
 
-void allow_http2(SSL& connection) { SSL_set_app_data(&connection, &connection); }
+void set_http2(SSL& connection, Http2 rule) {
+  SSL_set_app_data(&connection, &http2_rules.at(std::to_underlying(rule)));
+}
 
 std::string take_tls_error() {
   const char* detail = "";

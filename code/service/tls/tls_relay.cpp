@@ -41,6 +41,29 @@ constexpr std::string_view abstract_scheme = "unix-abstract:";
 std::mutex relayed_clients_mutex;
 std::map<std::string, std::shared_ptr<const RelayedClient>, std::less<>> relayed_clients;
 
+// Gives a client a new name for gRPC, and makes relayed_client() find it while this object exists.
+class ClientRegistration {
+ public:
+  explicit ClientRegistration(RelayedClient client) {
+    std::array<unsigned char, 16> random = {};
+    ensure(RAND_bytes(random.data(), random.size()) == 1, "random bytes, as for the TLS handshake");
+    grpc_peer_ = fmt::format("{}raftd-{:02x}", abstract_scheme, fmt::join(random, ""));
+    const std::lock_guard lock(relayed_clients_mutex);
+    relayed_clients[grpc_peer_] = std::make_shared<const RelayedClient>(std::move(client));
+  }
+  ~ClientRegistration() {
+    const std::lock_guard lock(relayed_clients_mutex);
+    relayed_clients.erase(grpc_peer_);
+  }
+  ClientRegistration(const ClientRegistration&) = delete;
+  ClientRegistration& operator=(const ClientRegistration&) = delete;
+
+  const std::string& grpc_peer() const { return grpc_peer_; }
+
+ private:
+  std::string grpc_peer_;
+};
+
 bool bind_name(int socket, std::string_view grpc_peer) {
   const std::string_view name = grpc_peer.substr(abstract_scheme.size());
   sockaddr_un address = {.sun_family = AF_UNIX, .sun_path = {}};
@@ -171,19 +194,6 @@ class Relay : public std::enable_shared_from_this<Relay> {
 };
 
 }  // namespace
-
-ClientRegistration::ClientRegistration(RelayedClient client) {
-  std::array<unsigned char, 16> random = {};
-  ensure(RAND_bytes(random.data(), random.size()) == 1, "random bytes, as for the TLS handshake");
-  grpc_peer_ = fmt::format("{}raftd-{:02x}", abstract_scheme, fmt::join(random, ""));
-  const std::lock_guard lock(relayed_clients_mutex);
-  relayed_clients[grpc_peer_] = std::make_shared<const RelayedClient>(std::move(client));
-}
-
-ClientRegistration::~ClientRegistration() {
-  const std::lock_guard lock(relayed_clients_mutex);
-  relayed_clients.erase(grpc_peer_);
-}
 
 bool is_relay(std::string_view grpc_peer) { return grpc_peer.starts_with(abstract_scheme); }
 

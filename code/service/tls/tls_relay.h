@@ -2,7 +2,6 @@
 /// @file
 /// Copies bytes between a client's TLS connection and a Unix socket that gRPC serves as plaintext.
 /// gRPC's own TLS cannot validate a reload, check a whole chain or report a rejected client.
-/// Where it works, service/tls/tls_endpoint.h takes the place of a relay.
 
 #include <boost/asio/ip/tcp.hpp>
 #include <cstdint>
@@ -21,20 +20,6 @@ struct RelayedClient {
   boost::asio::ip::tcp::endpoint address = {};
   std::uint16_t server_port = 0;
   std::string common_name = {};  ///< from its verified certificate; may be empty
-};
-
-/// Gives a client a new name for gRPC, and makes relayed_client() find it while this object exists.
-class ClientRegistration {
- public:
-  explicit ClientRegistration(RelayedClient client);
-  ~ClientRegistration();
-  ClientRegistration(const ClientRegistration&) = delete;
-  ClientRegistration& operator=(const ClientRegistration&) = delete;
-
-  const std::string& grpc_peer() const { return grpc_peer_; }
-
- private:
-  std::string grpc_peer_;
 };
 
 /// Whether gRPC's name for a connection is that of a relay, which may have closed.

@@ -23,15 +23,9 @@ struct TlsStream::SocketBio {
   static int read(BIO* bio, char* buffer, int size) {
     TlsStream& stream = owner(bio);
     BIO_clear_retry_flags(bio);
-    Buffers* const buffers = stream.buffers_;
-    if (stream.reads_left_-- <= 0 || (buffers != nullptr && buffers->input.empty())) {
+    if (stream.reads_left_-- <= 0) {
       BIO_set_retry_read(bio);
       return -1;
-    }
-    if (buffers != nullptr) {
-      const std::size_t copied = buffers->input.copy(buffer, static_cast<std::size_t>(size));
-      buffers->input.remove_prefix(copied);
-      return static_cast<int>(copied);
     }
     const ssize_t count =
         ::recv(stream.socket_, buffer, static_cast<std::size_t>(size), MSG_DONTWAIT);
@@ -42,10 +36,6 @@ struct TlsStream::SocketBio {
 
   static int write(BIO* bio, const char* bytes, int size) {
     BIO_clear_retry_flags(bio);
-    if (Buffers* const buffers = owner(bio).buffers_) {
-      buffers->output.append(bytes, static_cast<std::size_t>(size));
-      return size;
-    }
     const ssize_t count = ::send(owner(bio).socket_, bytes, static_cast<std::size_t>(size),
                                  MSG_DONTWAIT | MSG_NOSIGNAL);
     if (count < 0 && would_block()) BIO_set_retry_write(bio);
@@ -68,7 +58,7 @@ struct TlsStream::SocketBio {
   }
 };
 
-TlsStream::TlsStream(TlsContext context, int socket, std::string client, bool http2)
+TlsStream::TlsStream(TlsContext context, int socket, std::string client, Http2 http2)
     : context_(std::move(context)),
       socket_(socket),
       client_(std::move(client)),
@@ -85,7 +75,7 @@ TlsStream::TlsStream(TlsContext context, int socket, std::string client, bool ht
                         SSL_MODE_RELEASE_BUFFERS);
   // A client may half-close without close_notify. HTTP's framing detects a truncated request.
   SSL_set_options(ssl, SSL_OP_IGNORE_UNEXPECTED_EOF);
-  if (http2) allow_http2(*ssl);
+  set_http2(*ssl, http2);
 }
 
 void TlsStream::begin_call() {

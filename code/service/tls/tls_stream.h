@@ -33,16 +33,9 @@ class TlsStream {
     std::size_t bytes = 0;  ///< 0 unless `done`
   };
 
-  /// Ciphertext that the owner moves instead of the socket.
-  struct Buffers {
-    std::string_view input = {};  ///< read() removes what it uses
-    std::string output = {};
-  };
-
   /// @param socket  connected; the caller keeps owning it
   /// @param client  its address, for the log
-  /// @param http2   whether the port serves gRPC
-  TlsStream(TlsContext context, int socket, std::string client, bool http2);
+  TlsStream(TlsContext context, int socket, std::string client, Http2 http2);
   TlsStream(const TlsStream&) = delete;
   TlsStream& operator=(const TlsStream&) = delete;
 
@@ -54,8 +47,6 @@ class TlsStream {
   /// Sends close_notify.
   Result shutdown();
 
-  /// From now on, leaves the socket alone. `buffers` must outlive the stream.
-  void use_buffers(Buffers& buffers) { buffers_ = &buffers; }
   /// Makes read() return these bytes first.
   void put_back(std::string_view bytes) { unread_.insert(0, bytes); }
   /// Whether read() may have a result although the socket is not readable.
@@ -73,7 +64,6 @@ class TlsStream {
 
   TlsContext context_;
   int socket_;
-  Buffers* buffers_ = nullptr;
   std::string client_;
   std::string unread_;
   Status input_ = Status::done;  // `ended` or `failed` once nothing more can be read

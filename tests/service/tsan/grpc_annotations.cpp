@@ -76,13 +76,6 @@ grpc_event grpc_completion_queue_next(grpc_completion_queue* cq, gpr_timespec de
   return event;
 }
 
-int grpc_completion_queue_thread_local_cache_flush(grpc_completion_queue* cq, void** tag, int* ok) {
-  static const auto flush = wrapped<decltype(grpc_completion_queue_thread_local_cache_flush)>();
-  const int found = flush(cq, tag, ok);
-  if (found != 0) __tsan_acquire(*tag);
-  return found;
-}
-
 // gRPC will close this socket unnoticed. Forget its number now, or the next file that gets the same
 // number would seem to race with our earlier use of the socket.
 struct grpc_fd;
