@@ -12,6 +12,7 @@ import signal
 import socket
 import ssl
 import struct
+import subprocess
 import sys
 import tempfile
 import time
@@ -24,7 +25,7 @@ from cluster import PATIENCE, Cluster, Member, b64, free_ports, insist, wait_unt
 from light_client import SETTINGS, frame
 from peer_client import MAGIC, framed, introduction
 from scrape import Scrape, get
-from secure_cluster import Authority
+from secure_cluster import Authority, certificates
 
 RAFTD = os.path.abspath(sys.argv[1])
 TARGETS = ("gRPC", "HTTP", "HTTP port", "peer")
@@ -77,6 +78,7 @@ def setUpModule():
     pki.stranger = issue(pki.foreign, "stranger")
     pki.expired = issue(pki.root, "old", end="20210101000000Z")
     pki.future = issue(pki.root, "future", begin="20980101000000Z")
+    pki.of_expired_ca = issue(pki.expired_ca, "chain", pki.expired_ca)
     pki.weak = issue(pki.root, "weak", key=("rsa:1024",))
     pki.key_types = {name: issue(pki.root, name, key=key) for name, key in KEY_TYPES.items()}
     pki.of_revoked_ca = issue(pki.revoked_ca, "alone")
@@ -256,6 +258,54 @@ class Rules(MemberWithTls):
             self.check(option, Client(two_hosts), ADMITTED)
             self.check(option, Client(pki.good), "common name 'good' is not allowed")
 
+    def test_only_the_whole_of_the_last_common_name_is_allowed(self):
+        self.start(*(f"--{side}-cert-allowed-cn=allowed" for side in SIDES))
+        with_nul = pki.root.alter(issue(pki.root, "allowed.x"), b"allowed.x", b"allowed\0x")
+        for rule, identity, reason in (
+                ("last", issue(pki.root, "last", subject="/CN=Users/CN=allowed"), ADMITTED),
+                ("first", issue(pki.root, "first", subject="/CN=allowed/CN=guest"), "name 'guest'"),
+                ("NUL", with_nul, r"name 'allowed\\x00x' is not allowed")):
+            self.check(rule, Client(identity), reason)
+
+    def test_an_allowed_host_matches_only_a_whole_alternative_name_of_its_type(self):
+        self.start(*(f"--{side}-cert-allowed-hostname=node.kv.test,127.0.0.7" for side in SIDES))
+        with_nul = pki.root.alter(issue(pki.root, "nul", host="127.0.0.1,DNS:node.kv.test.x"),
+                                  b"test.x", b"test\0x")
+        self.check("NUL", Client(with_nul), "is not allowed")
+        for name, reason in (("IP:127.0.0.7", ADMITTED), ("DNS:*.kv.test", ADMITTED),
+                             ("DNS:127.0.0.7", "not allowed"), ("DNS:n*.kv.test", "not allowed")):
+            self.check(name, Client(issue(pki.root, "host", host="127.0.0.1," + name)), reason)
+
+    def test_a_dns_name_that_looks_like_a_members_address_does_not_make_a_peer(self):
+        self.start()
+        client = Client(issue(pki.root, "127.0.0.1", host="127.0.0.9,DNS:127.0.0.1"))
+        self.assertTrue(self.visit("gRPC", client).served)
+        self.assertFalse(self.visit("peer", client).served)
+
+    def test_a_command_checks_the_members_name_by_the_same_rules(self):
+        with_nul = pki.root.alter(issue(pki.root, "nul", host="127.0.0.9,DNS:127.0.0.1.x"),
+                                  b"0.1.x", b"0.1\0x")
+        for rule, identity, accepted in (
+                ("address", pki.server, True), ("NUL", with_nul, False),
+                ("last", issue(pki.root, "last", host=None, subject="/CN=a/CN=127.0.0.1"), True),
+                ("first", issue(pki.root, "first", host=None, subject="/CN=127.0.0.1/CN=a"), False)):
+            with self.subTest(rule):
+                self.install(self.pair(identity))
+                self.start()
+                done = subprocess.run(
+                    [RAFTD, "snapshot", "save", self.folder / f"{rule}.backup",
+                     f"--endpoint=https://127.0.0.1:{self.port}", f"--cacert={pki.root.authority}",
+                     f"--cert={pki.good}.crt", f"--key={pki.good}.key"],
+                    capture_output=True, encoding="utf-8", timeout=2 * PATIENCE, check=False)
+                self.assertEqual(done.returncode == 0, accepted, done.stderr)
+
+    def test_two_cas_from_raftd_certs_can_be_trusted_together(self):
+        made = [certificates(RAFTD, str(self.folder / name)) for name in ("old", "new")]
+        self.install({"trusted.crt": b"".join(read(path("ca.crt")) for path in made)})
+        self.start(crl=())
+        for path in made:
+            self.check(path("member"), Client(path("member")), ADMITTED)
+
     def test_a_trusted_intermediate_needs_no_root(self):
         self.install({"trusted.crt": certificates_of(pki.listed_ca)})
         self.start(crl=())
@@ -287,16 +337,31 @@ class Rules(MemberWithTls):
             self.assertLessEqual(len(re.findall(line, self.member.log())),
                                  1 + (time.monotonic() - began) // 10)
 
-    def test_a_member_applies_the_rules_to_the_peers_that_it_dials(self):
+    def start_with_peer(self, host):
+        """Returns a listener in the place of a second member."""
         listener = self.enterContext(socket.create_server(("127.0.0.1", 0)))
         listener.settimeout(PATIENCE)
+        port = listener.getsockname()[1]
+        with contextlib.suppress(OSError):  # localhost may also be ::1, so reserve that port too
+            self.enterContext(socket.socket(socket.AF_INET6)).bind(("::1", port))
         self.start(f"--initial-cluster=a=https://127.0.0.1:{self.peer_port},"
-                   f"b=https://127.0.0.1:{listener.getsockname()[1]}")
+                   f"b=https://{host}:{port}")
+        return listener
+
+    def test_a_common_name_is_not_the_host_of_a_dialed_peer(self):
+        self.check_dialed(self.start_with_peer("localhost"), (
+            ("common name", issue(pki.root, "names", subject="/CN=localhost/CN=guest"), False),
+            ("alternative name", issue(pki.root, "dns", host="127.0.0.9,DNS:localhost"), True)))
+
+    def test_a_member_applies_the_rules_to_the_peers_that_it_dials(self):
         table = (("good", pki.good, True), ("another CA", pki.stranger, False),
                  ("expired", pki.expired, False), ("revoked", pki.revoked, False),
                  ("a revoked intermediate", pki.of_revoked_ca, False),
                  ("another host", issue(pki.root, "elsewhere", host="127.0.0.9"), False),
                  ("good again", pki.key_types["RSA"], True))
+        self.check_dialed(self.start_with_peer("127.0.0.1"), table)
+
+    def check_dialed(self, listener, table):
         for rule, identity, gets_hello in table:
             context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
             context.load_cert_chain(identity + ".crt", identity + ".key")
@@ -319,6 +384,8 @@ class Reloads(MemberWithTls):
         self.start()
         good, revoked = Client(pki.good), Client(pki.revoked)
         renewed = self.pair(pki.good)
+        future_ca = pki.root.intermediate("future-ca", begin="20980101000000Z")
+        lower_ca = pki.expired_ca.intermediate("lower")
         table = (
             ("an empty certificate", {"own.crt": b""}, "own.crt: cannot read a PEM certificate"),
             ("an empty key", {"own.key": b""}, "own.key: cannot read a PEM private key"),
@@ -332,6 +399,11 @@ class Reloads(MemberWithTls):
             ("half a rotation", {"own.crt": renewed["own.crt"]}, "own.key is not the key of"),
             ("an expired certificate", self.pair(pki.expired), "own.crt expired on 2021"),
             ("a future certificate", self.pair(pki.future), "own.crt is not valid until 2098"),
+            ("an expired intermediate", self.pair(pki.of_expired_ca), "2 in own.crt expired"),
+            ("a future intermediate", self.pair(issue(future_ca, "a", future_ca)),
+             "2 in own.crt is not valid until 2098"),
+            ("an expired second intermediate",
+             self.pair(issue(lower_ca, "a", lower_ca, pki.expired_ca)), "3 in own.crt expired"),
             ("an expired CA", {"trusted.crt": certificates_of(pki.expired_ca)},
              "trusted.crt expired on 2021"),
             ("a weak key", self.pair(pki.weak), "key too small"),
@@ -350,6 +422,37 @@ class Reloads(MemberWithTls):
                 self.check(rule, revoked, "was revoked")
                 self.assertEqual(get(self.member.client_url, "/readyz")[0], 200)
             self.install({name: self.good_files[name] for name in reversed(files)})
+            self.wait_for_metric(0)
+
+    def test_an_expired_chain_at_startup_is_reported_until_it_is_replaced(self):
+        sent = self.pair(pki.of_expired_ca)
+        trusted = self.pair(issue(pki.expired_ca, "alone")) | {
+            "trusted.crt": pki.trusted + certificates_of(pki.expired_ca)}
+        for files, reason in ((sent, "2 in own.crt expired"), (trusted, "in trusted.crt expired")):
+            self.install(files)
+            self.start()
+            self.wait_for_metric(1)
+            self.wait_for_log(f"peer TLS files in use are invalid.*{reason}", self.member.before)
+            checked = subprocess.run([RAFTD, "check-config", *self.member.command[1:]], check=False,
+                                     cwd=self.folder, capture_output=True, encoding="utf-8")
+            self.assertEqual(checked.returncode, 2)
+            self.assertIn(reason, checked.stderr)
+            self.install(self.pair(pki.server))
+            self.wait_for_metric(0)
+            self.assertTrue(self.serves(pki.server, Client(pki.good)))
+
+    def test_an_expired_certificate_that_the_chain_does_not_need_is_tolerated(self):
+        self.start()
+        ca = pki.root.intermediate("renewed-ca")
+        expired_copy = pki.root.path("expired-copy.crt")
+        pki.root.openssl("ca", "-batch", "-notext", "-config", pki.root.path("ca.cnf"),
+                         "-in", pki.root.path("renewed-ca.csr"), "-extensions", "of_authority",
+                         "-startdate", "20200101000000Z", "-enddate", "20210101000000Z",
+                         "-out", expired_copy)
+        for identity in (issue(pki.root, "leftover", pki.expired_ca),
+                         issue(ca, "both", SimpleNamespace(authority=expired_copy), ca)):
+            self.install(self.pair(identity))
+            wait_until(lambda new=identity: self.serves(new, Client(pki.good)))
             self.wait_for_metric(0)
 
     def test_a_new_certificate_of_any_key_type_is_served(self):

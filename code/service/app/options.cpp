@@ -86,7 +86,7 @@ Checked check_certificate_dates(Options& options, bool strict) {
   for (const auto& [prefix, files] :
        {std::pair("--", &options.client_tls), std::pair("--peer-", &options.member.peer_tls)}) {
     for (const DateProblem& problem : date_problems(*files, prefix)) {
-      if (strict && problem.blocks_connections) return std::unexpected(problem.message);
+      if (strict && problem.blocks_connections()) return std::unexpected(problem.message);
       options.warnings.push_back(problem.message);
     }
   }
@@ -160,6 +160,7 @@ Checked set_addresses(Config& config, Options& options) {
   options.peer_addresses = *peers;
 
   std::string& http_urls = config.listen_client_http_urls;
+  options.http_has_own_tls_port = http_urls.contains("https:");
   if (http_urls.empty()) http_urls = default_http_url(config, options);
   if (http_urls == "none") {
     options.member.http_url = split_at_commas(config.listen_client_urls).front();

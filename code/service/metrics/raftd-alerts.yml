@@ -71,10 +71,10 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} cannot reload its {{ $labels.port }} TLS files."
+          summary: "{{ $labels.instance }} has invalid {{ $labels.port }} TLS files."
           description: >-
-            The member uses the last good files, and may not start again. Look for "cannot reload"
-            in the log, and replace the file that it names.
+            A file cannot be reloaded, or a certificate has expired. Look for "TLS files" in the
+            log, and replace the file that it names before the next restart.
 
       - alert: RaftdSlowDisk
         expr: histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[2m])) > 0.25

@@ -98,7 +98,7 @@ void sample_member(const member::Member& member, prometheus::Registry& registry)
 void sample_tls(prometheus::Registry& registry) {
   GaugeFamily& failed =
       add_gauges(registry, "raftd_tls_reload_failed",
-                 "1 if a TLS file is invalid, and its last good version is used.");
+                 "1 if a TLS file cannot be reloaded, or a needed certificate has expired.");
   failed.Add({{"port", "client"}}).Set(TlsPolicy::reload_failed(TlsSide::client) ? 1 : 0);
   failed.Add({{"port", "peer"}}).Set(TlsPolicy::reload_failed(TlsSide::peer) ? 1 : 0);
 }

@@ -93,6 +93,11 @@ Signed make_certificate(const std::string& name, const std::string& hosts,
   // Members call each other, too.
   add(one, issuer, NID_ext_key_usage, hosts.empty() ? "clientAuth" : "serverAuth,clientAuth");
   if (!hosts.empty()) add(one, issuer, NID_subject_alt_name, hosts);
+  // These tell two CAs with the same subject apart. A CA that we did not create may have none.
+  add(one, issuer, NID_subject_key_identifier, "hash");
+  if (X509_get0_subject_key_id(&issuer) != nullptr) {
+    add(one, issuer, NID_authority_key_identifier, "keyid");
+  }
   sign(one, authority);
   return made;
 }

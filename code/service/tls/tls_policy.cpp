@@ -13,7 +13,6 @@
 #include "service/base/log_line.h"
 #include "service/base/throttled_warning.h"
 #include "service/tls/caller_rules.h"
-#include "service/tls/certificate_dates.h"
 
 namespace raft::service {
 namespace {
@@ -24,6 +23,7 @@ std::mutex policies_mutex;
 std::vector<std::weak_ptr<TlsPolicy>> policies;
 
 const char* side_name(TlsSide side) { return side == TlsSide::client ? "client" : "peer"; }
+const char* option_prefix(TlsSide side) { return side == TlsSide::client ? "--" : "--peer-"; }
 
 }  // namespace
 
@@ -70,6 +70,15 @@ TlsPolicy::Result TlsPolicy::load() {
   auto context = make_tls_context(files_, pem_, side_, rules_);
   if (!context) return std::unexpected(context.error());
   context_ = *std::move(context);
+  dates_ = CertificateDates(files_, pem_, option_prefix(side_));
+  failed_ = !check_dates();
+  return {};
+}
+
+TlsPolicy::Result TlsPolicy::check_dates() const {
+  for (const DateProblem& problem : dates_.problems()) {
+    if (problem.blocks_connections()) return std::unexpected(problem.message);
+  }
   return {};
 }
 
@@ -78,14 +87,19 @@ void TlsPolicy::reload() {
   for (const Result& result : {reload_key_pair(), reload_trusted(), rules_->reload()}) {
     if (!result) error += (error.empty() ? "" : "; ") + result.error();
   }
-  if (error == error_) return;
-  error_ = error;
-  if (error.empty()) {
-    log_line(Gravity::info, fmt::format("the {} TLS files are valid again", side_name(side_)));
-  } else {
-    log_line(Gravity::warning,
-             fmt::format("cannot reload the {} TLS files, so the last good ones stay in use: {}",
-                         side_name(side_), error));
+  if (!error.empty()) {
+    error = fmt::format("cannot reload the {} TLS files, so the last good ones stay in use: {}",
+                        side_name(side_), error);
+  } else if (const Result valid = check_dates(); !valid) {
+    error = fmt::format("the {} TLS files in use are invalid: {}", side_name(side_), valid.error());
+  }
+  if (error != error_) {
+    error_ = error;
+    if (error.empty()) {
+      log_line(Gravity::info, fmt::format("the {} TLS files are valid again", side_name(side_)));
+    } else {
+      log_line(Gravity::warning, error);
+    }
   }
   failed_ = !error.empty();
 }
@@ -106,13 +120,17 @@ TlsPolicy::Result TlsPolicy::reload_trusted() {
 TlsPolicy::Result TlsPolicy::replace(TlsPem pem, bool trusted_changed) {
   auto context = make_tls_context(files_, pem, side_, rules_);
   if (!context) return std::unexpected(context.error());
-  for (const DateProblem& problem :
-       date_problems(files_, side_ == TlsSide::client ? "--" : "--peer-")) {
-    if (problem.blocks_connections && problem.in_trusted_file == trusted_changed) {
-      return std::unexpected(problem.message);
-    }
+  CertificateDates dates(files_, pem, option_prefix(side_));
+  // Replacing an expired CA begins with a new CA file, while our own chain is still broken.
+  const bool was_broken = std::ranges::any_of(dates_.problems(), &DateProblem::breaks_own_chain);
+  for (const DateProblem& problem : dates.problems()) {
+    const bool rejected = trusted_changed
+                              ? problem.leaves_no_ca || (problem.breaks_own_chain && !was_broken)
+                              : problem.breaks_own_chain;
+    if (rejected) return std::unexpected(problem.message);
   }
   pem_ = std::move(pem);
+  dates_ = std::move(dates);
   {
     const std::lock_guard lock(mutex_);
     context_.swap(*context);

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <thread>
 
+#include "service/tls/certificate_dates.h"
 #include "service/tls/tls_context.h"
 #include "service/tls/tls_files.h"
 
@@ -24,7 +25,7 @@ class TlsPolicy {
   /// first load accepts an expired certificate, because a renewed one will replace it.
   static std::expected<std::shared_ptr<TlsPolicy>, std::string> shared(const TlsFiles& files,
                                                                        TlsSide side);
-  /// Whether a policy of this side currently rejects one of its files.
+  /// Whether a policy of this side rejects one of its files, or uses an expired chain.
   static bool reload_failed(TlsSide side);
 
   /// For the next connection. Never null.
@@ -40,6 +41,7 @@ class TlsPolicy {
   Result reload_key_pair();
   Result reload_trusted();
   Result replace(TlsPem pem, bool trusted_changed);
+  Result check_dates() const;
 
   const TlsFiles files_;
   const TlsSide side_;
@@ -47,8 +49,9 @@ class TlsPolicy {
   std::atomic<bool> failed_ = false;
   mutable std::mutex mutex_;  // guards `context_`
   TlsContext context_;
-  // After the first load, these two belong to the thread.
+  // After the first load, these three belong to the thread.
   TlsPem pem_;
+  CertificateDates dates_;
   std::string error_;
   std::jthread thread_;
 };
