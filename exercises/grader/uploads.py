@@ -13,8 +13,8 @@ from sources import (ArchiveReader, Entry, Malformed, checked, file_entry, list_
 
 MAX_NESTING = 3
 BOOK_ENTRIES = (".ci", ".devcontainer", ".github", "CHANGELOG.md", "CMakePresets.json",
-                "Dockerfile", "build", "chapters", "code", "diagrams", "docs", "examples",
-                "exercises", "learn", "tests")
+                "CONTRIBUTING.md", "Dockerfile", "build", "chapters", "code", "diagrams", "docs",
+                "environment.yml", "examples", "exercises", "learn", "tests")
 BOOK_FILE = re.compile(r"/tests/compat/|/(\d\d-[\w-]+|own-raft)/(starter|solution)s?/")
 
 
