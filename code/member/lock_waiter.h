@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 
+#include "core/move_only_function.h"
 #include "member/member.h"
 #include "member/queue.h"
 
@@ -27,7 +28,7 @@ struct LockResult {
 class LockWaiter : public std::enable_shared_from_this<LockWaiter> {
  public:
   /// Called exactly once, from Member::deliver().
-  using Done = std::move_only_function<void(std::expected<LockResult, store::Error>)>;
+  using Done = MoveOnlyFunction<void(std::expected<LockResult, store::Error>)>;
 
   /// @param place  if it has no lease, it gets one of 60 seconds, as in etcd
   static std::shared_ptr<LockWaiter> start(Member& member, Place place, RequestContext context,
@@ -36,7 +37,7 @@ class LockWaiter : public std::enable_shared_from_this<LockWaiter> {
   void cancel();
 
  private:
-  using Step = std::move_only_function<void(const Header&, const store::Response&)>;
+  using Step = MoveOnlyFunction<void(const Header&, const store::Response&)>;
 
   LockWaiter(Member& member, Place place, RequestContext context, Done done);
 

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/move_only_function.h"
 #include "member/peer_message.h"
 #include "node/any_message.h"
 #include "storage/disk.h"
@@ -29,9 +30,9 @@ struct LogEvent {
 
 /// Work that would block the member for too long, such as a large read.
 struct Job {
-  std::move_only_function<void()> run = {};  ///< call it first, on any thread
+  MoveOnlyFunction<void()> run = {};  ///< call it first, on any thread
   /// Call it afterwards on the member's thread, and destroy the job there.
-  std::move_only_function<void()> finish = {};
+  MoveOnlyFunction<void()> finish = {};
 };
 
 /// The driver removes what it has handled.

@@ -8,6 +8,7 @@
 #include <map>
 #include <vector>
 
+#include "core/move_only_function.h"
 #include "member/core.h"
 
 namespace raft::member {
@@ -15,7 +16,7 @@ namespace raft::member {
 /// Repeats a round that fails, so a waiter survives a change of leader.
 class ReadBarrier {
  public:
-  using Continuation = std::move_only_function<void()>;
+  using Continuation = MoveOnlyFunction<void()>;
 
   explicit ReadBarrier(Core& core) : core_(core) {}
 

@@ -9,6 +9,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/move_only_function.h"
+
 namespace raft::member_sim {
 
 /// A duration, or the time since the start of a run.
@@ -17,7 +19,7 @@ using Millis = std::chrono::milliseconds;
 /// Runs events in order of time, and those with equal times in the order they were added.
 class Scheduler {
  public:
-  using Task = std::move_only_function<void()>;
+  using Task = MoveOnlyFunction<void()>;
 
   explicit Scheduler(Millis start) : now_(start) {}
 

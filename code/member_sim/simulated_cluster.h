@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/move_only_function.h"
 #include "member_sim/environment.h"
 #include "member_sim/host.h"
 
@@ -32,7 +33,7 @@ class SimulatedCluster : public Environment {
     /// Returns how many copies of a packet to send.
     std::function<unsigned(const Host& from, const Host& to, const Packet&)> copies = {};
   };
-  using Input = std::move_only_function<void(member::Member&)>;
+  using Input = MoveOnlyFunction<void(member::Member&)>;
 
   /// @param state  if not null, the members start from it, as after `raftd snapshot restore`
   SimulatedCluster(const ClusterSettings& settings, Report& report, Millis start = {},

@@ -6,6 +6,8 @@
 #include <functional>
 #include <memory>
 
+#include "core/move_only_function.h"
+
 namespace boost::asio {
 class io_context;
 }
@@ -17,7 +19,7 @@ namespace raft::net {
 /// each follower therefore serve all the requests that arrived during the previous turn.
 class EventLoop {
  public:
-  using Task = std::move_only_function<void()>;
+  using Task = MoveOnlyFunction<void()>;
 
   /// Called on the loop's thread. Either function may be empty.
   struct Hooks {

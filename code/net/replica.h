@@ -8,6 +8,7 @@
 #include <memory>
 #include <string>
 
+#include "core/move_only_function.h"
 #include "net/replica_types.h"
 #include "net/state_machine.h"
 
@@ -19,7 +20,7 @@ class Replica {
  public:
   /// Called exactly once, normally on the replica's thread. It must not block, throw, or stop the
   /// replica. If the replica has stopped, it runs on the caller's thread.
-  using Callback = std::move_only_function<void(Result)>;
+  using Callback = MoveOnlyFunction<void(Result)>;
 
   /// Recovers from the directory and starts the replica's threads, without waiting for a leader.
   /// `machine` must be in its initial state and outlive the replica. Until stop(), access it only

@@ -49,8 +49,8 @@ std::optional<LeaseDeadlines::Time> LeaseDeadlines::deadline(LeaseId id) const {
 std::optional<std::int64_t> LeaseDeadlines::remaining(LeaseId id, Time now) const {
   const auto found = deadlines_.find(id);
   if (found == deadlines_.end()) return std::nullopt;
-  return std::max(std::int64_t{0},
-                  std::chrono::ceil<std::chrono::seconds>(found->second - now).count());
+  const std::chrono::seconds left = std::chrono::ceil<std::chrono::seconds>(found->second - now);
+  return std::max<std::int64_t>(0, left.count());
 }
 
 LeaseCheckpoint LeaseDeadlines::checkpoint(Time now) const {
