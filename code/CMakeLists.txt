@@ -133,6 +133,8 @@ include(package.cmake)
 add_subdirectory(player)
 add_subdirectory(live)
 add_subdirectory(cli)
-add_subdirectory(service)
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux") # raftd uses many interfaces that only Linux has
+  add_subdirectory(service)
+endif()
 add_subdirectory(playground)
 add_subdirectory(packaging) # last, because its install step runs the installed programs

@@ -11,6 +11,9 @@ include(CheckLinkerFlag)
 # What a reader writes may be wrong: an index past an end, an assertion and a function that ends
 # without its return stop the program there, and a debugger finds the line.
 set(watchful -g -UNDEBUG -D_GLIBCXX_ASSERTIONS)
+if(APPLE) # libc++ has its own switch, and only this mode prints which check failed
+  list(APPEND watchful -D_LIBCPP_HARDENING_MODE=_LIBCPP_HARDENING_MODE_DEBUG)
+endif()
 set(needs_its_returns -fsanitize=return -fsanitize-undefined-trap-on-error)
 set(sanitized -fsanitize=address,undefined -fno-sanitize-recover=undefined -fno-omit-frame-pointer)
 file(GLOB trials CONFIGURE_DEPENDS tutor/*trials.cpp)

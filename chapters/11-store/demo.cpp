@@ -365,7 +365,8 @@ std::optional<Trace> three_processes(Telling& tell) {
   const auto program = Members::program();
   if (!program) {
     tell.say(fmt::format(
-        "This section is skipped, because it needs the server program, raftd. {}",
+        "This section is skipped, because it needs the server program, raftd, which runs only on "
+        "Linux. {}",
         data_directory() ? "Install it beside raft." : "Run './learn serve' to build it."));
     return std::nullopt;
   }

@@ -1,6 +1,4 @@
 # The program `raft`. What it writes on and what it reads is a library, so that tests can call it.
-find_path(READLINE_HEADERS readline/readline.h REQUIRED)
-find_library(READLINE_LIBRARY readline REQUIRED)
 
 # An installed program finds its data files relative to itself.
 cmake_path(RELATIVE_PATH CMAKE_INSTALL_FULL_DATADIR BASE_DIRECTORY ${CMAKE_INSTALL_FULL_BINDIR}
@@ -20,17 +18,16 @@ target_link_libraries(raft-demo PRIVATE raft-stage raft-linearizability raft-nod
   raft-plain-host raft-console raft-server raft-player fmt::fmt)
 
 # The book and the playground record their figures with raft-record, and so need no more than this.
-add_executable(raft-record record/main.cpp files/installation.cpp files/scenario_files.cpp
-  ../tutor/answer_sheet.cpp ../tutor/questions.cpp ../tutor/words.cpp)
+add_executable(raft-record record/main.cpp files/installation.cpp files/program_path.cpp
+  files/scenario_files.cpp ../tutor/answer_sheet.cpp ../tutor/questions.cpp ../tutor/words.cpp)
 target_link_libraries(raft-record PRIVATE raft-stage raft-linearizability raft-nodes raft-scenario
   raft-text raft-plain-host raft-console raft-server raft-player fmt::fmt)
 
 file(GLOB CLI_SOURCES CONFIGURE_DEPENDS console/*.cpp files/*.cpp processes/*.cpp)
 list(REMOVE_ITEM CLI_SOURCES ${DEMO_CONSOLE})
 add_library(raft-cli STATIC ${CLI_SOURCES} $<TARGET_OBJECTS:raft-console>)
-target_include_directories(raft-cli SYSTEM PRIVATE ${READLINE_HEADERS})
-target_link_libraries(raft-cli PUBLIC raft-tools raft-bugs raft-server
-  PRIVATE raft-player ${READLINE_LIBRARY})
+target_link_libraries(raft-cli PUBLIC raft-tools raft-bugs raft-server PRIVATE raft-player)
+include(readline.cmake)
 
 file(GLOB COMMAND_SOURCES CONFIGURE_DEPENDS main.cpp commands/*.cpp)
 file(GLOB DEMO_SOURCES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/chapters/*/demo.cpp)
@@ -50,7 +47,7 @@ install(TARGETS raft-program RUNTIME COMPONENT program)
 # The simulation of whole members is a program of its own, so that `raft` need not wait for it.
 add_executable(raft-member-sim EXCLUDE_FROM_ALL member_sim/main.cpp console/as_typed.cpp
   console/program_errors.cpp console/refuse.cpp files/installation.cpp files/player_page.cpp
-  files/whole_file.cpp)
+  files/program_path.cpp files/whole_file.cpp)
 target_link_libraries(raft-member-sim PRIVATE raft-member-simulation raft-member-switchable
   raft-player CLI11::CLI11)
 optimise(-O1 raft-member-sim)

@@ -13,6 +13,8 @@
 #include <memory>
 #include <system_error>
 
+#include "storage/file_disk_system.h"
+
 namespace raft::storage {
 namespace {
 
@@ -55,7 +57,7 @@ std::expected<void, DiskError> make_directory(const std::string& directory) {
   }
   const auto parent = open_directory(directory + "/..");
   if (!parent) return std::unexpected(parent.error());
-  if (::fsync(parent->number()) == 0) return {};
+  if (sync_directory_entries(parent->number())) return {};
   return std::unexpected(system_error("sync the parent directory of", directory, errno));
 }
 
@@ -124,8 +126,7 @@ FileDisk::Done FileDisk::perform(const Create& work) {
   Descriptor file(::openat(opened_.number(), work.file.c_str(), exclusive, 0600));
   if (!file.open()) return failed("create", work.file);
   // Says at once if the disk is full.
-  errno = ::posix_fallocate(file.number(), 0, static_cast<off_t>(work.size));
-  if (errno != 0) {
+  if (!allocate_file_space(file.number(), work.size)) {
     const auto no_room = failed("allocate space for", work.file);
     ::unlinkat(opened_.number(), work.file.c_str(), 0);
     return no_room;
@@ -170,7 +171,7 @@ FileDisk::Done FileDisk::put(const std::string& file, std::uint64_t offset,
 FileDisk::Done FileDisk::perform(const Sync& work) {
   const auto descriptor = writable(work.file);
   if (!descriptor) return std::unexpected(descriptor.error());
-  if (::fdatasync(*descriptor) != 0) return failed("sync", work.file);
+  if (!sync_file_data(*descriptor)) return failed("sync", work.file);
   return {};
 }
 
@@ -194,7 +195,7 @@ FileDisk::Done FileDisk::perform(const Remove& work) {
 }
 
 FileDisk::Done FileDisk::perform(const SyncDirectory&) {
-  if (::fsync(opened_.number()) != 0) return failed("sync the directory", ".");
+  if (!sync_directory_entries(opened_.number())) return failed("sync the directory", ".");
   return {};
 }
 

@@ -55,6 +55,7 @@ ORDER = [
     "service",      # the process: the one room with sockets
     "cli",          # the program: on top of all
     "packaging",    # CMake and Python: installed data, manual pages, Debian packages
+    "learn",        # shell: the parts of ./learn
 ]
 
 # The same rule holds for the subfolders of code/service/.
@@ -66,9 +67,9 @@ SIMULATOR = {"linearizability", "simulation", "scenario", "bugs", "plain_host", 
              "campaign", "member_sim", "tutor", "playground"}
 
 STANDARD_ONLY = ORDER[: ORDER.index("net")]
-TOUCHES_THE_SYSTEM = {"code/storage/file_disk.cpp", "code/plain/cluster/disk.h",
-                      "code/plain/cluster/network.h", "code/plain/security/network.h",
-                      "code/plain/security/tls.h"}
+TOUCHES_THE_SYSTEM = {"code/storage/file_disk.cpp", "code/storage/file_disk_system.cpp",
+                      "code/plain/cluster/disk.h", "code/plain/cluster/network.h",
+                      "code/plain/security/network.h", "code/plain/security/tls.h"}
 SYSTEM = re.compile(r'^\s*#\s*include\s*<([^>]+)>', re.MULTILINE)
 INCLUDE = re.compile(r'^\s*#\s*include\s*"([^"]+)"', re.MULTILINE)
 FORWARDING = "/// Forwarding header:"

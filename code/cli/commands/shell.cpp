@@ -27,8 +27,9 @@ void greet(const ShellOptions& options, const NodeType& node) {
   const std::string text = fmt::format(
       "Simulating {} with node {}, seed {}.\n"
       "The cluster advances only when you enter a statement. Try 'timeout S1'.\n"
-      "'help' lists the statements, Tab completes a word, and Ctrl-D exits.\n",
-      counted(options.servers, "server"), to_string(node), options.seed);
+      "'help' lists the statements,{} and Ctrl-D exits.\n",
+      counted(options.servers, "server"), to_string(node), options.seed,
+      LineReader::has_completion() ? " Tab completes a word," : "");
   fmt::print("{}", fitted(options.screen, text));
 }
 
@@ -70,7 +71,8 @@ int shell_command(const ShellOptions& options) {
 
 constexpr const char* shell_examples =
     R"(The shell accepts the same statements as a scenario file. Enter 'help' to list
-them. Tab completes a word, and the up arrow recalls earlier lines.
+them. In a build with GNU Readline, Tab completes a word, and the up arrow
+recalls earlier lines.
 
 A first session, after 'raft shell --node plain-safety':
   timeout S1          Make S1 start an election.

@@ -4,9 +4,11 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#ifdef RAFT_READLINE
 // readline's header wants stdio's before it.
 #include <readline/history.h>
 #include <readline/readline.h>
+#endif
 
 #include <cstdlib>
 #include <cstring>
@@ -20,6 +22,15 @@ namespace {
 
 // readline is a library of functions without an object to speak of, so this is global.
 LineReader::Complete complete_line;
+volatile sig_atomic_t line_cancelled = 0;
+
+void note_interrupt(int) { line_cancelled = 1; }
+
+FILE* prompt_stream() { return isatty(STDOUT_FILENO) == 1 ? stdout : stderr; }
+
+#ifdef RAFT_READLINE
+
+constexpr bool has_readline = true;
 std::vector<std::string> candidates;
 
 char* next_candidate(const char*, int which) {
@@ -33,10 +44,6 @@ char** complete_word(const char* word, int, int end) {
   candidates = complete_line(std::string(rl_line_buffer, static_cast<std::size_t>(end)));
   return rl_completion_matches(word, next_candidate);
 }
-
-volatile sig_atomic_t line_cancelled = 0;
-
-void note_interrupt(int) { line_cancelled = 1; }
 
 // readline has noticed a signal.
 int throw_away_line() {
@@ -56,11 +63,53 @@ int read_key(FILE* input) {
   return key;
 }
 
+void set_up_terminal() {
+  rl_readline_name = "raft";
+  rl_attempted_completion_function = complete_word;
+  rl_completer_word_break_characters = " ";
+  rl_signal_event_hook = throw_away_line;
+  rl_getc_function = read_key;
+  rl_variable_bind("echo-control-characters", "off");
+  rl_outstream = prompt_stream();
+}
+
+std::optional<std::string> read_from_terminal(const std::string& prompt) {
+  const std::unique_ptr<char, void (*)(void*)> line(readline(prompt.c_str()), std::free);
+  if (!line) return std::nullopt;
+  if (*line) add_history(line.get());
+  return std::string(line.get());
+}
+
+#else
+
+constexpr bool has_readline = false;
+
+void set_up_terminal() {}
+
+// The terminal itself edits the line, and discards it on Ctrl-C.
+std::optional<std::string> read_from_terminal(const std::string& prompt) {
+  while (true) {
+    line_cancelled = 0;
+    std::fputs(prompt.c_str(), prompt_stream());
+    std::fflush(prompt_stream());
+    std::string line;
+    for (int byte = std::getchar(); byte != EOF; byte = std::getchar()) {
+      if (byte == '\n') return line;
+      line += static_cast<char>(byte);
+    }
+    if (!line_cancelled) return std::nullopt;
+    std::clearerr(stdin);
+    std::fputs("\n", prompt_stream());
+  }
+}
+
+#endif
+
 // While it lives, an interrupt does not end the program.
 class Uninterrupted {
  public:
   Uninterrupted() {
-    struct sigaction ignoring {};
+    struct sigaction ignoring{};
     ignoring.sa_handler = note_interrupt;
     sigaction(SIGINT, &ignoring, &before_);
   }
@@ -69,7 +118,7 @@ class Uninterrupted {
   Uninterrupted& operator=(const Uninterrupted&) = delete;
 
  private:
-  struct sigaction before_ {};
+  struct sigaction before_{};
 };
 
 }  // namespace
@@ -77,24 +126,16 @@ class Uninterrupted {
 LineReader::LineReader(std::string prompt, Complete complete)
     : prompt_(std::move(prompt)), interactive_(isatty(STDIN_FILENO) == 1) {
   complete_line = std::move(complete);
-  if (!interactive_) return;
-  rl_readline_name = "raft";
-  rl_attempted_completion_function = complete_word;
-  rl_completer_word_break_characters = " ";
-  rl_signal_event_hook = throw_away_line;
-  rl_getc_function = read_key;
-  rl_variable_bind("echo-control-characters", "off");
-  rl_outstream = isatty(STDOUT_FILENO) == 1 ? stdout : stderr;
+  if (interactive_) set_up_terminal();
 }
 
 LineReader::~LineReader() { complete_line = nullptr; }
 
+bool LineReader::has_completion() { return has_readline; }
+
 std::optional<std::string> LineReader::typed() {
   const Uninterrupted uninterrupted;
-  const std::unique_ptr<char, void (*)(void*)> line(readline(prompt_.c_str()), std::free);
-  if (!line) return std::nullopt;
-  if (*line) add_history(line.get());
-  return std::string(line.get());
+  return read_from_terminal(prompt_);
 }
 
 bool LineReader::too_large() const { return script_bytes_ > scenario_limit.bytes; }

@@ -22,6 +22,8 @@ class LineReader {
   LineReader(const LineReader&) = delete;
   LineReader& operator=(const LineReader&) = delete;
 
+  /// Whether this build has GNU Readline. Without it, there is no completion and no history.
+  static bool has_completion();
   /// Whether a person is typing.
   bool interactive() const { return interactive_; }
   /// The next line, without its end; nothing at the end of the input. An interrupt (Ctrl-C) while a

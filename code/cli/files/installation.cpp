@@ -30,11 +30,6 @@ bool is_repository_path(const fs::path& path) {
 
 }  // namespace
 
-fs::path program_path() {
-  std::error_code ignored;
-  return fs::read_symlink("/proc/self/exe", ignored);
-}
-
 const std::optional<fs::path>& data_directory() {
   static const std::optional<fs::path> directory = find_data_directory();
   return directory;

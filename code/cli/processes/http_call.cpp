@@ -1,6 +1,7 @@
 #include "cli/processes/http_call.h"
 
 #include <arpa/inet.h>
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
@@ -25,7 +26,9 @@ sockaddr_in at(Port port) {
 }
 
 storage::Descriptor new_socket() {
-  return storage::Descriptor(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  storage::Descriptor socket(::socket(AF_INET, SOCK_STREAM, 0));
+  ::fcntl(socket.number(), F_SETFD, FD_CLOEXEC);
+  return socket;
 }
 
 }  // namespace

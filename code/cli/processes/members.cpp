@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -14,6 +13,7 @@
 #include <utility>
 
 #include "cli/files/installation.h"
+#include "cli/processes/die_with_parent.h"
 #include "core/ensure.h"
 
 namespace raft {
@@ -37,7 +37,7 @@ pid_t started(const std::vector<std::string>& command, const fs::path& directory
   const pid_t process = ::fork();
   ensure(process >= 0, "a machine with room for a process");
   if (process > 0) return process;
-  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  die_with_parent();
   const int file = ::open((directory / log).c_str(), O_CREAT | O_WRONLY | O_CLOEXEC, 0600);
   const bool ready = ::getppid() == starter && file >= 0 && ::dup2(file, 1) >= 0 &&
                      ::dup2(file, 2) >= 0 && ::chdir(directory.c_str()) == 0;

@@ -13,6 +13,22 @@
 #include "cli/files/installation.h"
 
 namespace raft {
+namespace {
+
+// The default python3 is too old on macOS and on several Linux distributions. On macOS,
+// /usr/bin/python3 may only offer to install the developer tools, so it comes last.
+const char* find_python() {
+  for (const char* name :
+       {"python3", "python3.14", "python3.13", "python3.12", "python3.11", "/usr/bin/python3"}) {
+    const std::string check = fmt::format(
+        "{} -S -c 'import sys; sys.exit(sys.version_info < (3, 11))' </dev/null >/dev/null 2>&1",
+        name);
+    if (std::system(check.c_str()) == 0) return name;
+  }
+  return nullptr;
+}
+
+}  // namespace
 
 bool is_tutor_command(const std::vector<std::string>& arguments) {
   if (!data_directory() || arguments.empty() || arguments[0] != "exercise") return false;
@@ -22,9 +38,13 @@ bool is_tutor_command(const std::vector<std::string>& arguments) {
 }
 
 int run_tutor(const std::vector<std::string>& arguments) {
-  // The system's Python is the one that the package depends on.
-  const char* const python =
-      ::access("/usr/bin/python3", X_OK) == 0 ? "/usr/bin/python3" : "python3";
+  const char* const python = find_python();
+  if (python == nullptr) {
+    fmt::print(stderr,
+               "raft: the exercises need Python 3.11 or newer, and none was found. Install it, and "
+               "put its python3 on your PATH.\n");
+    return exit_error;
+  }
   const std::string script = data_directory().value() / "exercises/tutor/main.py";
   std::vector<std::string> command{python, "-B", "-X", "utf8", script};
   command.insert(command.end(), arguments.begin() + 1, arguments.end());

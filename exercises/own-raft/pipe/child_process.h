@@ -1,7 +1,8 @@
 #pragma once
 /// @file
 /// Runs a shell command with pipes for its standard streams, and leaves none of its processes
-/// behind, however this program ends. Linux only.
+/// behind, however this program ends. On macOS, a process that leaves the command's process group
+/// survives.
 
 #include <sys/types.h>
 

@@ -7,8 +7,9 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <csignal>
 #include <cstdio>
-#include <cstring>
+#include <map>
 #include <utility>
 
 #include "protocol_stranger.h"
@@ -47,9 +48,13 @@ std::string describe_exit(int status) {
   constexpr int shell_signal_base = 128;  // a shell reports its child's signal as an exit code
   const int signal =
       WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status) - shell_signal_base;
-  if (const char* name = signal > 0 ? ::sigabbrev_np(signal) : nullptr) {
-    return fmt::format("was killed by SIG{}", name);
-  }
+  static const std::map<int, std::string_view> names = {
+      {SIGABRT, "ABRT"}, {SIGALRM, "ALRM"}, {SIGBUS, "BUS"},   {SIGFPE, "FPE"},   {SIGHUP, "HUP"},
+      {SIGILL, "ILL"},   {SIGINT, "INT"},   {SIGKILL, "KILL"}, {SIGPIPE, "PIPE"}, {SIGQUIT, "QUIT"},
+      {SIGSEGV, "SEGV"}, {SIGSYS, "SYS"},   {SIGTERM, "TERM"}, {SIGTRAP, "TRAP"}, {SIGUSR1, "USR1"},
+      {SIGUSR2, "USR2"}, {SIGXCPU, "XCPU"}, {SIGXFSZ, "XFSZ"}};
+  if (names.contains(signal)) return fmt::format("was killed by SIG{}", names.at(signal));
+  if (WIFSIGNALED(status)) return fmt::format("was killed by signal {}", signal);
   return fmt::format("exited with code {}", WEXITSTATUS(status));
 }
 

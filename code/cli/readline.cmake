@@ -1,0 +1,25 @@
+# Gives `raft shell` completion and a history, if GNU Readline is installed.
+option(RAFT_READLINE "Use GNU Readline in raft shell, if it is installed" ON)
+if(NOT RAFT_READLINE)
+  return()
+endif()
+
+find_path(READLINE_HEADERS readline/readline.h)
+find_library(READLINE_LIBRARY readline)
+if(READLINE_HEADERS AND READLINE_LIBRARY)
+  # macOS installs libedit under the same names, and libedit lacks this hook.
+  include(CheckCXXSymbolExists)
+  block()
+    set(CMAKE_REQUIRED_INCLUDES ${READLINE_HEADERS})
+    set(CMAKE_REQUIRED_LIBRARIES ${READLINE_LIBRARY})
+    check_cxx_symbol_exists(rl_signal_event_hook "stdio.h;readline/readline.h" READLINE_IS_GNU)
+  endblock()
+endif()
+if(NOT READLINE_IS_GNU)
+  message(STATUS "No completion or history in raft shell: GNU Readline is missing")
+  return()
+endif()
+
+target_include_directories(raft-cli SYSTEM PRIVATE ${READLINE_HEADERS})
+target_compile_definitions(raft-cli PRIVATE RAFT_READLINE)
+target_link_libraries(raft-cli PRIVATE ${READLINE_LIBRARY})
