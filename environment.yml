@@ -1,0 +1,54 @@
+# What ./learn installs into build/environment on a system where it cannot use apt-get.
+# ./learn reads this list itself: write one package on each line. A comment such as "# [linux]"
+# limits its line to linux, linux64 (x86-64) or osx.
+channels:
+  - conda-forge
+dependencies:
+  # raft and the exercises. macOS uses Apple's compiler, which comes with the system's headers.
+  - gxx>=14,<17  # [linux]
+  - cmake>=3.25,<5
+  - ninja
+  - ccache
+  - fmt>=11,<13
+  - nlohmann_json>=3.11,<4
+  - cli11>=2.4,<3
+  - readline
+  - gtest>=1.15,<2
+  - gmock>=1.15,<2
+  - python>=3.11,<4
+
+  # The book. zig compiles the simulator to WebAssembly for its live figures.
+  - sphinx>=8,<9
+  - myst-parser>=4,<6
+  - breathe>=4.35,<5
+  - furo>=2024.8
+  - sphinx-copybutton
+  - doxygen>=1.13,<2
+  - graphviz
+  - esbuild
+  - zig>=0.15,<0.16
+  - nodejs>=20
+
+  # raftd. There is no libjose, so it is built without JWT. The package etcd contains etcdctl.
+  - libgrpc>=1.83,<2  # [linux]
+  - libboost-headers>=1.85,<2  # [linux]
+  - libxcrypt  # [linux]
+  - openssl>=3,<4
+  - prometheus-cpp  # [linux]
+  - yaml-cpp  # [linux]
+  - etcd>=3.4,<4  # [linux64]
+
+  # ./learn test
+  - bash  # [osx]
+  - benchmark
+  - cmark-gfm  # [linux64]
+  - codespell
+  - coreutils  # [osx]
+  - curl
+  - git
+  - grpcio  # [linux]
+  - jq
+  - jsonschema
+  - protobuf  # [linux]
+  - pyyaml
+  - xz
