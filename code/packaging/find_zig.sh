@@ -1,0 +1,36 @@
+#!/usr/bin/env bash
+# Prints the absolute path of zig, for zig.cmake: the one that the variable ZIG names, or zig 0.15
+# on PATH. Without either, it installs conda-forge's zig into build/tools/zig (about 600 MB).
+#
+#   code/packaging/find_zig.sh          print the path
+#   code/packaging/find_zig.sh --check  only report whether that is possible
+#
+# Exit status: 0 done, 1 failed, 77 neither zig nor a program that can install it.
+set -euo pipefail
+
+version=0.15
+prefix=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)/build/tools/zig
+
+found() {
+  if [[ $1 == /* ]]; then echo "$1"; else echo "$PWD/$1"; fi
+  exit 0
+}
+
+if [[ -n ${ZIG:-} ]]; then
+  if zig=$(command -v "$ZIG"); then found "$zig"; fi
+  echo "ZIG is '$ZIG', which is not a program. Set it to the path of zig, or unset it." >&2
+  exit 1
+fi
+if zig=$(command -v zig) && [[ $("$zig" version) == "$version".* ]]; then found "$zig"; fi
+[[ ! -e $prefix/complete ]] || found "$prefix/bin/zig"
+
+installer=$(command -v micromamba || command -v mamba || command -v conda) || {
+  echo "Cross-compiling needs zig $version. Put it on PATH, or install micromamba to get it." >&2
+  exit 77
+}
+[[ ${1:-} != --check ]] || exit 0
+rm -rf "$prefix"
+"$installer" create --yes --prefix "$prefix" --override-channels --channel conda-forge \
+  "zig=$version" >&2 || exit 1
+touch "$prefix/complete"
+found "$prefix/bin/zig"
