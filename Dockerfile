@@ -18,8 +18,9 @@ RUN apt-get update \
       ca-certificates git less nano openssh-client procps sudo \
     && rm -rf /var/lib/apt/lists/*
 
-# ./learn has the package lists, and tests/runner/ says which of them the tests need.
+# code/learn/ has the package lists, and tests/runner/ says which of them the tests need.
 COPY learn /setup/
+COPY code/learn/ /setup/code/learn/
 COPY tests/runner/ /setup/tests/runner/
 RUN bash /setup/learn setup \
     && mv /setup/build/tools/etcd /usr/local/bin/ \

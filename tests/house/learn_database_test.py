@@ -68,6 +68,7 @@ class Database(unittest.TestCase):
         for name in ("code/cli", "fakes", "scratch"):
             (self.root / name).mkdir(parents=True)
         shutil.copy(ROOT / "learn", self.root)
+        (self.root / "code/learn").symlink_to(ROOT / "code/learn")
         (self.root / "code/plain").symlink_to(ROOT / "code/plain")
         self.port = free_ports()
         script = Path(shutil.copy(ROOT / "code/cli/database.sh", self.root / "code/cli"))

@@ -82,6 +82,7 @@ class SmallHouse(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.root = Path(folder.name).resolve()
         shutil.copy(LEARN, self.root / "learn")
+        shutil.copytree(LEARN.parent / "code/learn", self.root / "code/learn")
         shutil.copytree(LEARN.parent / "tests/runner", self.root / "tests/runner")
         (self.root / "tests/runner/tiers.toml").write_text(AREAS, encoding="utf-8")
         for chapter in ("02-election", "06-cluster"):
@@ -96,6 +97,13 @@ class SmallHouse(unittest.TestCase):
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(f"#!/bin/sh\n{body}\n", encoding="utf-8")
         path.chmod(0o755)
+
+    def patch(self, name, old, new):
+        """Changes this test's copy of a file in code/learn/."""
+        file = self.root / "code/learn" / name
+        text = file.read_text(encoding="utf-8")
+        self.assertIn(old, text)
+        file.write_text(text.replace(old, new), encoding="utf-8")
 
     def tutor(self):
         file = self.root / "exercises/tutor/main.py"
@@ -224,9 +232,8 @@ class SmallHouse(unittest.TestCase):
     def test_setup_builds_nothing_and_leaves_nothing_to_install(self):
         self.tutor()
         shutil.copy(LEARN.parent / "tests/runner/tiers.toml", self.root / "tests/runner")
-        learn = self.root / "learn"  # only the packages that this test installs count
-        learn.write_text(learn.read_text(encoding="utf-8").replace('is_here "$', 'false "$'),
-                         encoding="utf-8")
+        # Only the packages that this test installs count.
+        self.patch("packages.sh", 'probe_succeeds "$', 'false "$')
         self.script(self.root / "tools/apt-get", 'printf "%s installed\\n" "$@" >>installed')
         self.script(self.root / "tools/dpkg-query", "cat installed")
         done = self.learn("setup")
@@ -249,9 +256,7 @@ class SmallHouse(unittest.TestCase):
     def test_no_more_compilers_run_than_fit_in_memory(self):
         self.script(self.root / "tools/nproc", "echo 8")
         self.script(self.root / "raft-for-tests", "echo $CMAKE_BUILD_PARALLEL_LEVEL")
-        learn = self.root / "learn"
-        learn.write_text(learn.read_text(encoding="utf-8").replace("/proc/meminfo", "meminfo"),
-                         encoding="utf-8")
+        self.patch("host.sh", "/proc/meminfo", "meminfo")
         for kilobytes, compilers in ((1_000_000, 1), (8_000_000, 5), (64_000_000, 8)):
             (self.root / "meminfo").write_text(f"MemTotal:  {kilobytes} kB\n", encoding="utf-8")
             with mock.patch.dict(os.environ, CMAKE_BUILD_PARALLEL_LEVEL=""):
@@ -483,9 +488,7 @@ class SmallHouse(unittest.TestCase):
         self.assertIn("npm ci --prefix tests/browser", self.calls())
 
     def test_etcd_is_unpacked_once_and_never_installed(self):
-        learn = self.root / "learn"  # as on a machine without etcd on its PATH
-        learn.write_text(learn.read_text(encoding="utf-8").replace("has etcd ", "false "),
-                         encoding="utf-8")
+        self.patch("test_packages.sh", "has etcd ", "false ")  # as if etcd were not on PATH
         for _ in range(2):
             self.learn("test", "pages")
         self.assertEqual(re.findall("apt-get.*etcd.*", self.calls()),
@@ -620,10 +623,9 @@ class SmallHouse(unittest.TestCase):
 
     def lacks(self, package):
         """Makes this machine one without the package, even if what it brings is here."""
-        learn = self.root / "learn"
-        text = learn.read_text(encoding="utf-8")
-        learn.write_text(text.replace(f"{package}:", f"{package}:not-to-be-found-"),
-                         encoding="utf-8")
+        for file in (self.root / "code/learn").glob("*.sh"):
+            if f"{package}:" in file.read_text(encoding="utf-8"):
+                self.patch(file.name, f"{package}:", f"{package}:not-to-be-found-")
 
     def uninstall(self, *packages):
         """Makes these the only packages that are missing."""

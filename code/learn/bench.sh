@@ -1,0 +1,36 @@
+# shellcheck shell=bash
+# ./learn bench.
+
+do_bench() {
+  case ${1:-} in
+    service)
+      prepare_comparison
+      "$PYTHON" -B tests/service/bench.py "${@:2}"
+      ;;
+    curve)
+      prepare_comparison plain-optimized-{availability,performance}
+      "$PYTHON" -B tests/service/curve.py "${@:2}"
+      ;;
+    large-values)
+      require_linux_for_raftd
+      require_packages "${BUILD_PACKAGES[@]}" "${RAFTD_PACKAGES[@]}" "${LOAD_GENERATOR_PACKAGES[@]}"
+      build_targets "building" build raftd
+      "$PYTHON" -B tests/service/large_values_bench.py build/bin/raftd "${@:2}"
+      ;;
+    *)
+      require_packages "${BUILD_PACKAGES[@]}" "${TEST_PACKAGES[@]}"
+      build_targets "building the benchmarks" bench bench
+      build/bin/bench "$@"
+      ;;
+  esac
+}
+
+prepare_comparison() { # prepare_comparison [TARGET...]: also etcd, raftd and the load generator
+  require_linux_for_raftd
+  # CMake reads tests/, which has the load generator, only if GoogleTest is installed.
+  require_packages "${BUILD_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${RAFTD_PACKAGES[@]}" \
+    "${LOAD_GENERATOR_PACKAGES[@]}" 'python3-grpcio:import grpc?' \
+    'python3-protobuf:import google.protobuf?'
+  set_up_etcd
+  build_targets "building" build raftd service-load "$@"
+}

@@ -1,0 +1,111 @@
+# shellcheck shell=bash
+# ./learn book, play, site and refresh.
+
+do_book() { # do_book [--open | --serve [PORT] | epub | pdf]
+  local form=${1:-} printer=() port=${2:-8000}
+  [[ $form == --serve ]] || reject_extra_arguments "book${form:+ $form}" "${@:2}"
+  case $form in
+    '' | --open | epub) ;;
+    --serve) check_port book "$port" "${@:3}" ;;
+    pdf) printer=(chromium:chromium) ;;
+    *) usage_error "./learn book $form: unknown argument. Use --open, --serve, epub or pdf." ;;
+  esac
+  require_packages "${BUILD_PACKAGES[@]}" "${BOOK_PACKAGES[@]}" "${printer[@]}"
+  case $form in
+    epub) build_epub ;;
+    pdf) build_pdf ;;
+    *) build_book "$form" ;;
+  esac
+  if [[ $form == --serve ]]; then
+    say "Serving the book at http://localhost:$port/ until you press Ctrl-C."
+    serve_directory build/book/html "$port"
+  fi
+}
+
+# build_book [--open | --serve]: shows the book as soon as its text is ready. If the packages for
+# the live figures cannot be installed, the pages say so.
+build_book() {
+  local entries=("${PLAYGROUND_PACKAGES[@]}" "${EDITOR_PACKAGES[@]}")
+  require_packages "${entries[@]/%/?}"
+  build_targets "building the book" book book-text
+  show_book "$@"
+  [[ -e build/book/html/_static/playground ]] || say "" \
+    "You can start reading. The live figures take a few more minutes to compile;" \
+    "reload the page when they are done." ""
+  build_targets "building the live figures" book-live book-live
+}
+
+show_book() { # show_book [--open | --serve]
+  local page=build/book/html/index.html
+  say "The book is at $(user_path $page)"
+  if [[ ${1:-} == --serve ]]; then
+    return
+  elif [[ ${1:-} != --open ]]; then
+    say "Open that file in a browser, or run ./learn book --open."
+  elif open_page $page; then
+    say "Opening it in your browser."
+  else
+    say "To serve it over HTTP instead, run ./learn book --serve"
+  fi
+}
+
+build_epub() {
+  build_targets "building the e-book" book-epub book-epub
+  local checker=/usr/bin/epubcheck
+  if [[ -e $checker ]] && has java; then
+    required_phase "checking the e-book" epubcheck java -jar $checker build/book/book.epub
+  fi
+  say "The e-book is at $(user_path build/book/book.epub)"
+}
+
+build_pdf() {
+  build_targets "building the PDF" book-pdf book-pdf
+  say "The book is at $(user_path build/book/book.pdf)"
+}
+
+do_play() { # do_play [--serve [PORT]]
+  local page=build/playground/playground.html port=${2:-8000}
+  case ${1:-} in
+    '') ;;
+    --serve) check_port play "$port" "${@:3}" ;;
+    *) usage_error "./learn play $1: unknown argument. The only option is --serve [PORT]." ;;
+  esac
+  require_packages "${BUILD_PACKAGES[@]}" "${PLAYGROUND_PACKAGES[@]}" python3:python3
+  build_targets "building the playground" playground playground
+  say "The playground is at $(user_path $page)"
+  if [[ ${1:-} == --serve ]]; then
+    say "Serving it at http://localhost:$port/playground.html until you press Ctrl-C."
+  elif ! open_page $page; then
+    say "To serve it over HTTP instead, run ./learn play --serve"
+  fi
+  say "In the page, press Play, then click a server and crash it. Press ? for help."
+  [[ ${1:-} != --serve ]] || serve_directory build/playground "$port"
+}
+
+do_site() { # do_site [--address URL]
+  local address=${RAFT_BOOK_ADDRESS:-}
+  case ${1:-} in
+    --address=*) address=${1#*=} && shift ;;
+    --address)
+      (($# > 1)) || usage_error "./learn site --address: the URL is missing."
+      address=$2 && shift 2
+      ;;
+  esac
+  reject_extra_arguments site "$@"
+  require_python
+  address=$("$PYTHON" -B docs/_publish/address.py "$address") || exit
+  require_packages "${BUILD_PACKAGES[@]}" "${BOOK_PACKAGES[@]}" "${PLAYGROUND_PACKAGES[@]}" \
+    "${SITE_PACKAGES[@]}"
+  build_targets "building the optimized playground" site-playground playground-published
+  RAFT_BOOK_ADDRESS=$address build_targets "building the HTML, PDF and EPUB" site book-site
+  say "The site is in $(user_path build/site). Upload it to ${address:-any static web host}" \
+    "To preview it at http://localhost:8000, run:" \
+    "  python3 -m http.server --bind 127.0.0.1 -d $(printf %q "$(user_path build/site)")"
+}
+
+do_refresh() {
+  require_packages "${BUILD_PACKAGES[@]}" "${BOOK_PACKAGES[@]}"
+  build_raft
+  cd "$CALLER_DIR" || exit
+  "$PYTHON" -B "$CHECKOUT/docs/_refresh/refresh.py" "$@"
+}

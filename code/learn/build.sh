@@ -1,0 +1,77 @@
+# shellcheck shell=bash
+# Configures and builds with CMake, starts the programs, and has ./learn clean.
+
+configure() { try_configure "$@" || exit "$FAILURE_CODE"; }
+
+try_configure() { # try_configure PRESET DIRECTORY
+  local cache=$2/CMakeCache.txt outdated
+  if [[ -f $cache ]] && ! grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$CHECKOUT" "$cache"; then
+    rm -rf "$cache" "$2/CMakeFiles" "$2/build.ninja" # the checkout was moved or copied
+  fi
+  if [[ -f $2/build.ninja && ! CMakePresets.json -nt $cache ]] && ! installed_since "$cache"; then
+    return 0
+  fi
+  outdated=$(outdated_tools)
+  [[ -z $outdated ]] || fail "$outdated"
+  try_phase "configuring ($1)" "configure-$1" cmake --preset "$1" || return 1
+  touch "$cache" # CMake does not rewrite an unchanged cache
+}
+
+installed_since() { # installed_since FILE: whether a package may be newer than the file
+  local path
+  for path in "$LOG_DIR/apt-install.log" /var/lib/dpkg/status /usr/{,local/}{bin,include}; do
+    [[ ! $path -nt $1 ]] || return 0
+  done
+  return 1
+}
+
+build_targets() { # build_targets TITLE LOG TARGET...: with the preset `release`
+  lock_checkout
+  configure release build
+  required_phase "$1" "$2" cmake --build --preset release --target "${@:3}"
+  unlock_checkout
+}
+
+# shellcheck disable=SC2034 # phases.sh reads the variable
+build_quietly() { # like build_targets, but prints nothing if the targets are up to date
+  QUIET_IF_QUICK=yes
+  build_targets "$@"
+}
+
+build_raft() {
+  if [[ ! -x build/bin/raft ]]; then
+    require_packages "${BUILD_PACKAGES[@]}"
+  elif [[ ! -w build ]]; then
+    return 0 # another user has built it
+  fi
+  build_quietly "building" build raft-program
+}
+
+exec_built_program() { # exec_built_program NAME ARGUMENT...: in the caller's directory
+  cd "$CALLER_DIR" || exit
+  export RAFT_PROGRAM_NAME=$TYPED_NAME
+  exec_program "$CHECKOUT/build/bin/$1" "${@:2}"
+}
+
+exec_raft() {
+  reserve_stdout
+  FAILURE_CODE=4 # the program exits with 1 if it finds a violation
+  build_raft
+  exec_built_program raft "$@"
+}
+
+do_simulate-members() { # a separate program, so that raft builds faster
+  reserve_stdout
+  FAILURE_CODE=4
+  require_packages "${BUILD_PACKAGES[@]}"
+  build_quietly "building the member simulation" build raft-member-sim
+  exec_built_program raft-member-sim "$@"
+}
+
+do_clean() {
+  reject_extra_arguments clean "$@"
+  lock_checkout
+  if build_is_mounted; then find build/ -mindepth 1 -delete; else rm -rf build; fi ||
+    fail "Could not delete all of $CHECKOUT/build. Check its permissions."
+  say "Deleted build/."
+}

@@ -1,0 +1,104 @@
+# shellcheck shell=bash disable=SC2034 # phases.sh reads PARTIAL_FILE
+# ./learn without arguments, ./learn demo and ./learn database.
+
+replay_page='' # where do_demo saves its trace
+
+may_build() { [[ -w build || ! -e build ]]; }
+
+run_tour() {
+  run_plain_raft
+  say "Next is a larger cluster in the simulator. Its first build takes a few minutes." ""
+  do_demo
+  say ""
+  if ! try_require_packages "${BOOK_PACKAGES[@]}"; then
+    say "" "The book was not built. The demos, scenarios and exercises work without it."
+    exit 1
+  fi
+  build_book
+  say "" "${BOLD}Done. Open these files in a browser:${PLAIN}" \
+    "  $replay_page             a replay of the demo above" \
+    "  $(user_path build/book/html/index.html)    the book (or run ./learn book --open)" \
+    "" "Next, try ./learn demo 1, ./learn exercise or ./learn --help."
+  [[ -x build/bin/raft ]] ||
+    say "The first demo or exercise compiles the raft program, which takes a few minutes."
+  ! build_is_mounted || say "" "In a container, your browser cannot open the files in build/." \
+    "Run ./learn book --serve to read the book."
+}
+
+# It needs only g++, so it runs before the other packages are installed.
+run_plain_raft() {
+  local sources=code/plain/membership program=build/plain-raft
+  ! may_build || compile_plain_raft $sources $program
+  [[ -x $program ]] || return 0 # build/ is read-only, and its owner has not compiled it
+  say "" "This is the Raft that you'll build in chapters 2 to 5 ($sources)." \
+    "Three servers, S1 to S3, elect a leader, which puts clients' commands in a log." \
+    "Every server applies the log's entries in order. Ada books theater seat 7A, and" \
+    "when Bob tries after a crash, it is still taken. Times are simulated." ""
+  $program
+  say ""
+}
+
+compile_plain_raft() { # compile_plain_raft SOURCE_DIRECTORY PROGRAM
+  # A user who cannot install g++ gets the whole list of missing packages in one message.
+  if has g++ || may_use_apt g++:g++; then
+    require_packages g++:g++
+  else
+    require_packages "${BUILD_PACKAGES[@]}"
+  fi
+  lock_checkout
+  if [[ ! $2 -nt $1/main.cpp || ! $2 -nt $1/raft.h ]]; then
+    PARTIAL_FILE=$2
+    phase "compiling the plain Raft" plain-raft g++ -std=c++20 "$1/main.cpp" -o "$2" || {
+      [[ -z $(outdated_compiler) ]] || fail "$(outdated_compiler)"
+      show_log_excerpt "$LOG_DIR/plain-raft.log"
+      exit "$FAILURE_CODE"
+    }
+    PARTIAL_FILE=''
+  fi
+  unlock_checkout
+}
+
+do_demo() { # do_demo [N] [OPTION...]: saves a trace in build/, unless the options name a file
+  local number=6 arguments=$*
+  [[ ${1:--} == -* ]] || { number=$1 && shift; }
+  [[ $number == all ]] || compgen -G "chapters/*$number*/demo.cpp" >/dev/null ||
+    usage_error "./learn demo $number: no such demo. Choose 1 to 14 or all, as in ./learn demo 2"
+  local program=(raft demo "$number") trace_option=(--trace)
+  if [[ -z $arguments && ! -x build/bin/raft ]] && may_build; then
+    # The first demo has a small program of its own, which compiles faster than raft.
+    require_packages "${BUILD_PACKAGES[@]}"
+    build_quietly "building the first demo" build raft-demo
+    program=(raft-demo) trace_option=()
+  else
+    build_raft
+  fi
+  case $number in
+    11 | store | 11-store | all) # this demo ends with real processes, if raftd can be built
+      if [[ -w build && -z $(missing_packages "${RAFTD_PACKAGES[@]}") ]]; then
+        build_targets "building" build raftd
+      fi
+      ;;
+  esac
+  replay_page=build/demo-$number.html
+  has esbuild || replay_page=build/demo-$number.svg
+  replay_page=$(user_path "$replay_page")
+  if [[ $number != all && -w build && " $* " != *" --trace"[\ =]* ]]; then
+    set -- "$@" "${trace_option[@]}" "$replay_page"
+    [[ -e $replay_page ]] || PARTIAL_FILE=$replay_page
+  fi
+  cd "$CALLER_DIR" || exit
+  RAFT_PROGRAM_NAME=$TYPED_NAME "$CHECKOUT/build/bin/${program[0]}" "${program[@]:1}" "$@" || exit
+  cd "$CHECKOUT" || exit
+  PARTIAL_FILE=''
+}
+
+do_database() { # do_database [CHAPTER]
+  case ${1-10} in
+    [6-9] | 10) ;;
+    *) usage_error "./learn database $1: choose a chapter from 6 to 10, as in ./learn database 6" ;;
+  esac
+  reject_extra_arguments "database ${1-}" "${@:2}"
+  require_packages g++:g++
+  [[ -z $(outdated_compiler) ]] || fail "$(outdated_compiler)"
+  exec code/cli/database.sh "${1-10}" 3>&-
+}

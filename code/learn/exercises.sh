@@ -1,0 +1,26 @@
+# shellcheck shell=bash
+# ./learn exercise and ./learn grade.
+
+do_exercise() { # listing, showing and copying exercises needs no build
+  reserve_stdout
+  if [[ ${1:-} == run || ${1:-} == watch || ${1:-} == check ]] && ! asks_for_help "$@"; then
+    require_packages "${BUILD_PACKAGES[@]}" "${EXERCISE_PACKAGES[@]}"
+    build_raft
+  fi
+  require_python
+  export RAFT_CALLED_FROM=$CALLER_DIR
+  exec_program "$PYTHON" -B "$CHECKOUT/exercises/tutor/main.py" "$@"
+}
+
+do_grade() {
+  reserve_stdout
+  # shellcheck disable=SC2034 # output.sh reads it
+  FAILURE_CODE=4 # the grader exits with 1 if students lost points
+  (($# > 0)) ||
+    usage_error "./learn grade: the folder is missing. Run ./learn grade --help for usage."
+  require_packages "${BUILD_PACKAGES[@]}" "${EXERCISE_PACKAGES[@]}"
+  build_raft
+  require_python
+  cd "$CALLER_DIR" || exit
+  exec_program "$PYTHON" -B "$CHECKOUT/exercises/grader/grade.py" "$@"
+}

@@ -1,0 +1,89 @@
+# shellcheck shell=bash disable=SC2034 # other files use these variables
+# The packages that each command needs, and the checks for them.
+#
+# An entry is PACKAGE:PROBE. PACKAGE is Debian's name. PROBE is a command, a <header> or a Python
+# import, which shows that the package was installed in another way. A final ? marks it as optional.
+
+BUILD_PACKAGES=(g++:g++ cmake:cmake ninja-build:ninja 'libfmt-dev:<fmt/core.h>'
+  'nlohmann-json3-dev:<nlohmann/json.hpp>' 'libcli11-dev:<CLI/CLI.hpp>'
+  'libreadline-dev:<readline/readline.h>' 'ccache:ccache?' 'esbuild:esbuild?')
+BOOK_PACKAGES=(doxygen:doxygen graphviz:dot python3-sphinx:sphinx-build
+  'python3-breathe:import breathe' 'python3-myst-parser:import myst_parser'
+  'python3-sphinx-copybutton:import sphinx_copybutton' 'furo:import furo')
+EXERCISE_PACKAGES=(python3:python3 'libgtest-dev:<gtest/gtest.h>?' 'libgmock-dev:<gmock/gmock.h>?')
+TEST_PACKAGES=('libgtest-dev:<gtest/gtest.h>' 'libgmock-dev:<gmock/gmock.h>'
+  'libbenchmark-dev:<benchmark/benchmark.h>' python3:python3
+  'python3-jsonschema:import jsonschema' 'python3-yaml:import yaml' xz-utils:xz cmark-gfm:cmark-gfm
+  'valgrind:valgrind?' 'codespell:codespell?' 'git:git?')
+SANITIZER_PACKAGES=(clang-19:clang++-19 lld-19:ld.lld-19 libclang-rt-19-dev:)
+COVERAGE_PACKAGES=("${SANITIZER_PACKAGES[@]}" llvm-19:llvm-cov-19)
+# The playground is compiled to WebAssembly.
+PLAYGROUND_PACKAGES=(clang-19:clang++-19 lld-19:wasm-ld-19 wasi-libc: libc++-19-dev-wasm32:
+  libc++abi-19-dev-wasm32: libclang-rt-19-dev-wasm32: esbuild:esbuild)
+EDITOR_PACKAGES=(libjs-codemirror: node-acorn:)
+PACKAGING_PACKAGES=(dpkg-dev:dpkg-shlibdeps file:file python3:python3 esbuild:esbuild)
+SITE_PACKAGES=(chromium:chromium zopfli:zopfli binaryen:wasm-opt "${EDITOR_PACKAGES[@]}")
+RAFTD_PACKAGES=('libgrpc++-dev:<grpcpp/grpcpp.h>' protobuf-compiler-grpc:grpc_cpp_plugin
+  'libprotobuf-dev:<google/protobuf/message.h>' protobuf-compiler:protoc
+  'libboost-dev:<boost/beast.hpp>' 'libssl-dev:<openssl/evp.h>' 'libcrypt-dev:<crypt.h>'
+  'libyaml-cpp-dev:<yaml-cpp/yaml.h>' 'libjose-dev:<jose/jws.h>'
+  'prometheus-cpp-dev:<prometheus/registry.h>' 'etcd-client:etcdctl?')
+RAFTD_TEST_PACKAGES=('python3-etcd3:import etcd3?' 'python3-grpcio:import grpc?'
+  'python3-etcd3gw:import etcd3gw?' 'curl:curl?' 'openssl:openssl?' 'systemd:systemd-analyze?'
+  'python3-jwt:import jwt?' 'python3-cryptography:import cryptography?' 'jq:jq?')
+TUTOR_TEST_PACKAGES=('tmux:tmux?' 'clangd:clangd?')
+LOAD_GENERATOR_PACKAGES=('libnghttp2-dev:<nghttp2/nghttp2.h>')
+NODE_PACKAGES=('nodejs:node?' 'npm:npm?')
+BROWSER_TEST_PACKAGES=('chromium:chromium?' "${NODE_PACKAGES[@]}")
+
+MIN_GCC=12
+MIN_CMAKE=3.25
+
+# Debian's own Python has the modules that Debian's packages install.
+PYTHON=python3
+[[ ! -x /usr/bin/python3 ]] || PYTHON=/usr/bin/python3
+has_python() { has "$PYTHON"; }
+
+probe_succeeds() { # probe_succeeds PROBE
+  case $1 in
+    '') ! has apt-get ;; # only a package manager could tell
+    \<*) g++ -E -x c++ - <<<"#include $1" >/dev/null 2>&1 ;;
+    import*) "$PYTHON" -c "$1" 2>/dev/null ;;
+    *) has "$1" ;;
+  esac
+}
+
+missing_packages() { # missing_packages ENTRY...: prints the entries that are not installed
+  local entry probe installed=''
+  ! has dpkg-query || installed=$(
+    dpkg-query -W -f '${Package} ${db:Status-Status}\n' "${@%%:*}" 2>/dev/null || true
+  )
+  for entry; do
+    probe=${entry#*:}
+    [[ $'\n'$installed$'\n' == *$'\n'"${entry%%:*} installed"$'\n'* ]] ||
+      probe_succeeds "${probe%\?}" || echo "$entry"
+  done
+}
+
+required_names() { # required_names ENTRY...: prints the names of those that are not optional
+  local entry
+  for entry; do [[ $entry == *\? ]] || echo "${entry%%:*}"; done
+}
+
+unique_lines() { awk '!listed[$0]++'; } # several lists may name the same package
+
+cmake_version() { cmake --version | sed -n '1s/[^0-9]*//p'; }
+
+outdated_compiler() { # prints a sentence if g++ is too old
+  local version
+  version=$(g++ -dumpfullversion)
+  is_at_least "$version" $MIN_GCC || echo "g++ $version is too old: $MIN_GCC or newer is needed"
+}
+
+outdated_tools() { # prints a sentence for each build tool that is too old
+  local version
+  outdated_compiler
+  version=$(cmake_version)
+  is_at_least "$version" $MIN_CMAKE ||
+    echo "cmake $version is too old: $MIN_CMAKE or newer is needed"
+}

@@ -1,0 +1,38 @@
+# shellcheck shell=bash
+# ./learn test: runs the steps that tests/runner/ plans.
+
+test_runner() { RAFT_LOGS=$(user_path "$LOG_DIR") "$PYTHON" -B tests/runner/run_tests.py "$@"; }
+
+do_test() { # do_test [--all | AREA...]: an area that fails does not stop the others
+  local need_list needs steps=() step name area preset kind title broken_area=''
+  require_python
+  need_list=$(test_runner needs "$@")
+  read -ra needs <<<"$need_list"
+  set_up_for_tests "${needs[@]}"
+  read_lines steps < <(test_runner plan "$@")
+  for step in "${steps[@]}"; do
+    read -r name area preset kind title <<<"$step"
+    [[ $area == "$broken_area" ]] ||
+      run_test_step "$name" "$preset" "$kind" "$title" || broken_area=$area
+  done
+  local report color=$GREEN status=0
+  report=$(test_runner report "$@") || color=$RED status=1
+  say "${report%$'\n'*}" "$color${report##*$'\n'}$PLAIN"
+  return $status
+}
+
+run_test_step() { # run_test_step NAME PRESET KIND TITLE: fails if the area cannot continue
+  local directory=build/${2#release} status=0
+  lock_checkout
+  if ! try_configure "$2" "${directory%/}"; then
+    status=1
+  elif [[ $3 == test ]]; then
+    unlock_checkout # tests may build too
+    phase "$4" "$1" test_runner run "$1" || true
+    return 0
+  else
+    phase "$4" "$1" test_runner run "$1" || [[ $3 != build ]] || status=1
+  fi
+  unlock_checkout
+  return $status
+}

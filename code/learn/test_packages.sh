@@ -1,0 +1,100 @@
+# shellcheck shell=bash
+# Provides the `needs` of the areas in tests/runner/tiers.toml.
+
+packages_for_need() { # packages_for_need NEED: prints entries as in packages.sh
+  local entries=()
+  case $1 in
+    book) entries=("${BOOK_PACKAGES[@]}") ;;
+    clang) entries=("${SANITIZER_PACKAGES[@]}") ;;
+    service) entries=("${RAFTD_PACKAGES[@]}" "${RAFTD_TEST_PACKAGES[@]}") ;;
+    openssl) entries=('libssl-dev:<openssl/evp.h>' openssl:openssl) ;;
+    load) entries=("${LOAD_GENERATOR_PACKAGES[@]}") ;;
+    playground) entries=("${PLAYGROUND_PACKAGES[@]/%/?}") ;;
+    browser) entries=("${BROWSER_TEST_PACKAGES[@]}" "${EDITOR_PACKAGES[@]/%/?}") ;;
+    node | node-client) entries=("${NODE_PACKAGES[@]}") ;;
+    tutor) entries=("${TUTOR_TEST_PACKAGES[@]}") ;;
+    go) entries=(golang-go:go) ;;
+    package) entries=("${PACKAGING_PACKAGES[@]}") ;;
+    publish) entries=("${PLAYGROUND_PACKAGES[@]}" "${SITE_PACKAGES[@]}") ;;
+    etcd | patroni | kubernetes | prometheus) return 0 ;;
+    *) fail "tests/runner/tiers.toml: add the need '$1' to code/learn/test_packages.sh." ;;
+  esac
+  printf '%s\n' "${entries[@]}"
+}
+
+packages_for_tests() { # packages_for_tests NEED...
+  local need
+  printf '%s\n' "${BUILD_PACKAGES[@]}" "${TEST_PACKAGES[@]}"
+  for need; do packages_for_need "$need"; done
+}
+
+set_up_for_tests() { # set_up_for_tests NEED...
+  local list entries=() need
+  list=$(packages_for_tests "$@")
+  read_lines entries <<<"$list"
+  require_packages "${entries[@]}"
+  for need; do
+    case $need in
+      browser) set_up_npm tests/browser ;;
+      node-client) set_up_npm tests/service/node_client ;;
+      etcd) set_up_etcd ;;
+      patroni) set_up_patroni ;;
+      kubernetes) set_up_kubernetes ;;
+      prometheus) set_up_prometheus ;;
+    esac
+  done
+}
+
+set_up_npm() { # set_up_npm DIRECTORY: if this fails, the tests in that directory are skipped
+  if has npm && [[ $1/package-lock.json -nt $1/node_modules/.package-lock.json ]]; then
+    try_phase "npm ci in $1" npm-ci \
+      npm ci --prefix "$1" --ignore-scripts --no-audit --no-fund || true
+  fi
+}
+
+# etcd, Prometheus, Patroni and PostgreSQL are only unpacked, because installing their packages
+# would start system services.
+
+set_up_etcd() { # tests/service/cluster.py finds it, to compare raftd with it
+  if has etcd || [[ -x build/tools/etcd ]]; then return 0; fi
+  unpack_with_apt etcd-server "unpacking etcd-server into build/tools" etcd \
+    extract_package etcd-server usr/bin/etcd build/tools/etcd
+}
+
+set_up_prometheus() { # for tests/service/alerts_test.py
+  [[ -d build/tools/prometheus ]] ||
+    unpack_with_apt prometheus "unpacking Prometheus into build/tools" prometheus \
+      extract_package prometheus usr/bin build/tools/prometheus
+}
+
+set_up_patroni() { # for tests/service/patroni_test.py
+  local libraries=()
+  [[ -d build/tools/patroni ]] ||
+    unpack_with_apt patroni "unpacking Patroni and PostgreSQL" patroni extract_patroni
+  [[ -d build/tools/patroni ]] || return 0
+  read_lines libraries <build/tools/patroni/libraries
+  require_packages "${libraries[@]}"
+}
+
+extract_patroni() { # also lists the packages that it depends on, in build/tools/patroni/libraries
+  local work=build/tools/patroni-packages server package
+  server=$(apt-cache depends postgresql | grep -oE 'postgresql-[0-9]+' | head -n 1)
+  rm -rf $work && mkdir -p $work &&
+    (cd $work && apt-get download patroni "$server" "${server/-/-client-}") || return 1
+  for package in "$work"/*.deb; do
+    dpkg -x "$package" $work || return 1
+    dpkg -f "$package" Depends | tr , '\n' >>$work/depends
+  done
+  # Takes the first of each group of alternatives. LLVM is only for PostgreSQL's JIT compiler.
+  awk '$1 ~ /^(lib|python3-|tzdata)/ && $1 !~ /^libllvm/ { print $1 ":?" }' $work/depends \
+    >$work/libraries && rm $work/*.deb && mv $work build/tools/patroni
+}
+
+set_up_kubernetes() { # Debian has no kube-apiserver; without micromamba, its test is skipped
+  if [[ -x build/tools/kubernetes/bin/kube-apiserver ]] || ! has micromamba; then return 0; fi
+  lock_checkout
+  try_phase "installing kube-apiserver into build/tools" kubernetes micromamba create --yes \
+    --prefix "$CHECKOUT/build/tools/kubernetes" --override-channels --channel conda-forge \
+    kubernetes-server=1.34 || true
+  unlock_checkout
+}
