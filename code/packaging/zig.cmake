@@ -26,17 +26,15 @@ string(REGEX MATCH "^[^-]+" CMAKE_SYSTEM_PROCESSOR ${ZIG_TARGET})
 set(CMAKE_CXX_FLAGS_INIT "-fsigned-char -ffp-contract=off")
 # zig defines this macro, which hides std::unexpected behind the old function of that name.
 string(APPEND CMAKE_CXX_FLAGS_INIT " -U_LIBCPP_ENABLE_CXX17_REMOVED_UNEXPECTED_FUNCTIONS")
-# Unlike clang, zig adds debug information by default, and UBSan if it does not optimize.
-string(APPEND CMAKE_CXX_FLAGS_INIT " -g0 -fno-sanitize=undefined")
 set(CMAKE_LINK_DEPENDS_USE_LINKER OFF) # zig's linker has no --dependency-file
 if(ZIG_TARGET MATCHES macos)
   set(CMAKE_SYSTEM_NAME Darwin)
   set(CMAKE_INSTALL_NAME_TOOL false) # CMake requires one, but only shared libraries use it
-  set(CMAKE_EXE_LINKER_FLAGS_INIT "-s -Wl,-dead_strip")
+  set(CMAKE_EXE_LINKER_FLAGS_INIT "-Wl,-dead_strip")
 else()
   set(CMAKE_SYSTEM_NAME Linux)
   # musl gives a thread 128 kB of stack unless the program asks for more. glibc gives it 8 MB.
-  set(CMAKE_EXE_LINKER_FLAGS_INIT "-s -static -Wl,-z,stack-size=8388608")
+  set(CMAKE_EXE_LINKER_FLAGS_INIT "-static -Wl,-z,stack-size=8388608")
 endif()
 
 # CMake and ccache expect each tool to be one program.
@@ -56,8 +54,9 @@ exec '@program@' @name@ @options@ "$@"
   file(CHMOD "${script}" PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
   set(${variable} "${script}" CACHE FILEPATH "zig ${name}")
 endfunction()
-# With -O2, CMake's trial builds link the same variant of zig's libraries as the real build.
-zig_tool(CMAKE_CXX_COMPILER c++ -target ${ZIG_TARGET} -O2)
+# Without these options, zig adds UBSan and debug information. They are in the script because zig
+# would compile its libraries a second time for a trial build that CMake runs without them.
+zig_tool(CMAKE_CXX_COMPILER c++ -target ${ZIG_TARGET} -O2 -s)
 zig_tool(CMAKE_AR ar)
 zig_tool(CMAKE_RANLIB ranlib)
 
