@@ -68,6 +68,20 @@ if(NOT PROJECT_IS_TOP_LEVEL)
   return()
 endif()
 
+# A conda environment's compiler has its own C library, so the system's libraries do not suit it.
+cmake_path(GET CMAKE_CXX_COMPILER PARENT_PATH COMPILER_DIRECTORY)
+cmake_path(GET COMPILER_DIRECTORY PARENT_PATH COMPILER_PREFIX)
+if(EXISTS "${COMPILER_PREFIX}/conda-meta" AND NOT CMAKE_CROSSCOMPILING)
+  list(PREPEND CMAKE_PREFIX_PATH "${COMPILER_PREFIX}")
+  set(CMAKE_FIND_ROOT_PATH "${COMPILER_PREFIX}")
+  set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)
+  foreach(kind INCLUDE LIBRARY PACKAGE)
+    set(CMAKE_FIND_ROOT_PATH_MODE_${kind} ONLY)
+  endforeach()
+endif()
+# Debian's Python has the modules that apt-get installs, so only CMAKE_PREFIX_PATH comes before it.
+find_program(PYTHON python3 HINTS /usr/bin)
+
 find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(CLI11 REQUIRED)

@@ -6,6 +6,7 @@ channels:
 dependencies:
   # raft and the exercises. macOS uses Apple's compiler, which comes with the system's headers.
   - gxx>=14,<17  # [linux]
+  - binutils  # [linux]
   - cmake>=3.25,<5
   - ninja
   - ccache

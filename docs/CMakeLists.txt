@@ -48,7 +48,7 @@ function(complete_html target html playground_target playground)
       VERBATIM)
   endif()
   add_custom_command(TARGET ${target} POST_BUILD
-    COMMAND /usr/bin/python3 tests/house/links.py ${html}
+    COMMAND ${PYTHON} tests/house/links.py ${html}
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
     VERBATIM)
 endfunction()
@@ -75,7 +75,7 @@ add_custom_target(book-epub
   COMMAND ${CMAKE_COMMAND} -E env RAFT_BUILD=${CMAKE_BINARY_DIR}
           sh docs/run-sphinx.sh ${SPHINX} ${BOOK}/epub-doctrees -j 2 -t for_epub -b epub
           . ${BOOK}/epub
-  COMMAND /usr/bin/python3 docs/_ext/epub_finish.py ${BOOK}/epub/Abookthatruns.epub ${BOOK}/book.epub
+  COMMAND ${PYTHON} docs/_ext/epub_finish.py ${BOOK}/epub/Abookthatruns.epub ${BOOK}/book.epub
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   COMMENT "Making the e-book"
   VERBATIM)
@@ -91,7 +91,7 @@ add_custom_target(book-single
 add_dependencies(book-epub raft-record)
 add_dependencies(book-single raft-record)
 add_custom_target(book-pdf
-  COMMAND /usr/bin/python3 -B docs/_publish/print_pdf.py ${BOOK}/single docs/epub.html
+  COMMAND ${PYTHON} -B docs/_publish/print_pdf.py ${BOOK}/single docs/epub.html
           ${BOOK}/book.pdf
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   COMMENT "Printing the book to PDF"
@@ -115,7 +115,7 @@ if(TARGET playground-published)
   complete_html(book-site-html ${BOOK}/site-html playground-published
     ${CMAKE_BINARY_DIR}/site-playground)
   add_custom_target(book-site
-    COMMAND /usr/bin/python3 -B docs/_publish/assemble_site.py ${BOOK} ${CMAKE_BINARY_DIR}/site
+    COMMAND ${PYTHON} -B docs/_publish/assemble_site.py ${BOOK} ${CMAKE_BINARY_DIR}/site
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
     COMMENT "Assembling the site"
     VERBATIM)

@@ -1,4 +1,5 @@
 include(GoogleTest)
+find_program(PYTHON python3 REQUIRED)
 
 # A sanitizer makes the start of a program so slow that a test program is started once for all of its
 # tests, but for those whose tests are long and better run side by side.

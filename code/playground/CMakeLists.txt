@@ -68,7 +68,7 @@ function(playground_page directory publish) # makes DIRECTORY/playground.html an
     VERBATIM)
   add_custom_command(
     OUTPUT ${directory}/playground.html
-    COMMAND /usr/bin/python3 assemble.py --root ${PROJECT_SOURCE_DIR} --module ${module}
+    COMMAND ${PYTHON} assemble.py --root ${PROJECT_SOURCE_DIR} --module ${module}
       --bundle ${bundle} --raft $<TARGET_FILE:raft-record> --output ${directory}
       $<$<BOOL:${publish}>:--publish>
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
@@ -106,7 +106,7 @@ file(GLOB EDITOR_SOURCES CONFIGURE_DEPENDS ${OWN_RAFT}/browser/*.js ${OWN_RAFT}/
   ${OWN_RAFT}/levels/*/*.raft ${OWN_RAFT}/levels/*/*.toml ../player/player.*)
 add_custom_command(
   OUTPUT ${EDITOR}/raft-grader.js
-  COMMAND /usr/bin/python3 assemble.py --module ${CMAKE_BINARY_DIR}/wasm/grader.wasm
+  COMMAND ${PYTHON} assemble.py --module ${CMAKE_BINARY_DIR}/wasm/grader.wasm
     --output ${EDITOR}
   WORKING_DIRECTORY ${OWN_RAFT}/browser
   DEPENDS ${CMAKE_BINARY_DIR}/wasm/grader.wasm ${OWN_RAFT}/browser/assemble.py ${EDITOR_SOURCES}

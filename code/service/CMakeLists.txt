@@ -43,7 +43,11 @@ endif()
 if(NOT RAFT_SERVICE)
   return()
 endif()
-find_package(Protobuf QUIET)
+# gRPC loads Protobuf's own CMake file where there is one, and it conflicts with CMake's module.
+find_package(Protobuf CONFIG QUIET)
+if(NOT Protobuf_FOUND)
+  find_package(Protobuf QUIET)
+endif()
 find_package(gRPC CONFIG QUIET)
 find_library(CRYPT crypt)
 # Only the core is needed. The package's CMake file would also look for an HTTP server and libcurl.

@@ -25,8 +25,7 @@ target_include_directories(store-counts PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(store-counts PRIVATE raft-store)
 optimise(-O1 store-counts)
 
-find_program(PYTHON3 python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
-set(CHECK_COUNTS ${PYTHON3} ${CMAKE_CURRENT_SOURCE_DIR}/check_counts.py $<TARGET_FILE:counts>)
+set(CHECK_COUNTS ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/check_counts.py $<TARGET_FILE:counts>)
 add_test(NAME bench.messages_and_allocations COMMAND ${CHECK_COUNTS})
 set_tests_properties(bench.messages_and_allocations PROPERTIES LABELS counts TIMEOUT 60)
 
@@ -50,6 +49,6 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     set(reason "valgrind is not installed")
   endif()
   add_test_unless("${reason}" bench.store_growth
-    ${PYTHON3} ${CMAKE_CURRENT_SOURCE_DIR}/check_growth.py $<TARGET_FILE:store-counts>)
+    ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/check_growth.py $<TARGET_FILE:store-counts>)
   set_tests_properties(bench.store_growth PROPERTIES LABELS counts TIMEOUT 600)
 endif()

@@ -1,12 +1,11 @@
 # The program from outside: what it prints, what it returns, what it leaves behind.
-find_program(PYTHON3 NAMES python3 REQUIRED)
 add_test(NAME cli.program
-  COMMAND ${PYTHON3} ${CMAKE_CURRENT_SOURCE_DIR}/program_test.py $<TARGET_FILE:raft-program>
+  COMMAND ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/program_test.py $<TARGET_FILE:raft-program>
     ${PROJECT_SOURCE_DIR})
 add_test(NAME cli.campaign
-  COMMAND ${PYTHON3} ${CMAKE_CURRENT_SOURCE_DIR}/campaign_test.py $<TARGET_FILE:raft-program>)
+  COMMAND ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/campaign_test.py $<TARGET_FILE:raft-program>)
 add_test(NAME cli.check
-  COMMAND ${PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/check_test.py $<TARGET_FILE:raft-program>)
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/check_test.py $<TARGET_FILE:raft-program>)
 
 # Quick runs of the commands that no scenario and no command in the book reaches.
 add_test(NAME smoke.campaign COMMAND raft-program campaign --seeds 20)

@@ -1,8 +1,6 @@
 # Data and programs from earlier releases must keep working (README.md). Nothing here is built by
 # default: build `compat-programs`, then run `ctest -R '^compat\.'`.
 include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
-find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
-find_program(PYTHON python3 REQUIRED)
 
 add_custom_target(compat-programs)
 # The tests run the programs and install the libraries.

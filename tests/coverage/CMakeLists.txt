@@ -1,7 +1,5 @@
 # What the tests run is measured in the coverage build, by ./learn coverage. Here that is tested: what
 # counts, the table that is made of it, and which tests run again.
-find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
-find_program(PYTHON python3 REQUIRED)
 foreach(part cover table run)
   add_test(NAME coverage.${part}
     COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${part}_test.py)

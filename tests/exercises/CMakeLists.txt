@@ -1,7 +1,5 @@
 # The exercises are proved, each by itself: its starter fails as it says, its solution passes. So is
 # the tutor.
-find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
-find_program(PYTHON python3 REQUIRED)
 
 function(exercise_test name script)
   add_test(NAME exercises.${name}

@@ -1,7 +1,5 @@
 # The house around the code: the include graph, the style, the chapters' parts, `learn`, and the
 # book's own directives. They need Python, PyYAML, cmark-gfm and the packages of the book.
-find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
-find_program(PYTHON python3 REQUIRED)
 
 function(house_test name script)
   add_test(NAME house.${name}

@@ -8,6 +8,6 @@ if(NOT CMAKE_BUILD_TYPE STREQUAL "Release")
 endif()
 add_test(NAME member_sim.known_bugs COMMAND member-bugs-tests --gtest_brief=1)
 add_test(NAME member_sim.long_campaign COMMAND raft-member-sim --seeds 2000 --threads 1)
-add_test(NAME member_sim.program COMMAND /usr/bin/python3 -B
+add_test(NAME member_sim.program COMMAND ${PYTHON} -B
   ${CMAKE_CURRENT_SOURCE_DIR}/program_test.py $<TARGET_FILE:raft-member-sim> -v)
 set_target_properties(raft-member-sim PROPERTIES EXCLUDE_FROM_ALL OFF)

@@ -1,6 +1,4 @@
 # The run itself takes long and is started by hand (docs/contributing.md). Here that is tested: which
 # mutants there are, and that they do what they say.
-find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
-find_program(PYTHON python3 REQUIRED)
 add_test(NAME mutation.run_itself
   COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/mutation_test.py -v)

@@ -7,7 +7,7 @@ endif()
 set(generated ${CMAKE_CURRENT_BINARY_DIR}/generated)
 add_custom_command(OUTPUT ${generated}/one_class.h ${generated}/mutants.json
   COMMAND ${CMAKE_COMMAND} -E env PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/mutation
-    /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/generate.py ${generated}
+    ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/generate.py ${generated}
   DEPENDS generate.py bugs.toml ../exercises/one_class.h ../mutation/mutants.py
     ../mutation/schemata.py
   VERBATIM)
@@ -24,6 +24,6 @@ target_link_libraries(own-raft-mutants PRIVATE own-raft-levels)
 optimise(-O1 own-raft-mutants)
 
 add_test(NAME own-raft.mutants
-  COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/grade_mutants.py
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/grade_mutants.py
     --program $<TARGET_FILE:own-raft-mutants> --sample 50 --verify 5 --jobs 1
     --seed 19) # a sample without the late levels' survivors, which take seconds each

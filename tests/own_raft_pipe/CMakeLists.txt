@@ -1,6 +1,4 @@
 # `raft own-raft`: a reader's Raft in another process.
-find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
-find_program(PYTHON python3 REQUIRED)
 
 add_test(NAME pipe.programs COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/pipe_test.py -v)
 # COST starts it first. Under ASan it takes minutes, and at the end it would run alone.

@@ -19,13 +19,12 @@ outside(taken_in -DRAFT_SOURCE=${PROJECT_SOURCE_DIR})
 
 # The counter example, built outside the checkout and run as three processes.
 include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
-find_program(PYTHON3 NAMES python3 REQUIRED)
 set(missing "")
 if(NOT TARGET raft-net)
   set(missing "libboost-dev or libssl-dev is not installed")
 endif()
 add_test_unless("${missing}" package.counter
-  ${PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/counter_test.py -v)
+  ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/counter_test.py -v)
 set_tests_properties(package.counter PROPERTIES FIXTURES_REQUIRED installed-package
   ENVIRONMENT "CMAKE=${CMAKE_COMMAND};CXX=${CMAKE_CXX_COMPILER};RAFT_PREFIX=${PREFIX}")
 
@@ -47,11 +46,11 @@ elseif(NOT TARGET raftd OR NOT ESBUILD)
   set(missing "raftd or the HTML player cannot be built")
 endif()
 set(UNPACKED ${CMAKE_CURRENT_BINARY_DIR}/unpacked)
-add_test_unless("${missing}" package.deb ${PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/deb_test.py -v)
+add_test_unless("${missing}" package.deb ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/deb_test.py -v)
 set_tests_properties(package.deb PROPERTIES FIXTURES_SETUP unpacked-packages
   ENVIRONMENT "CPACK=${CMAKE_CPACK_COMMAND};RAFT_BUILD=${PROJECT_BINARY_DIR};RAFT_UNPACKED=${UNPACKED}")
 add_test_unless("${missing}" package.installed
-  ${PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/installed_test.py -v)
+  ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/installed_test.py -v)
 set_tests_properties(package.installed PROPERTIES FIXTURES_REQUIRED unpacked-packages
   ENVIRONMENT RAFT_PREFIX=${UNPACKED}/usr)
 # Both write the library's headers to the same directory in the build tree.

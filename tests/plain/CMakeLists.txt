@@ -30,7 +30,7 @@ endforeach()
 
 function(plain_test name script)
   add_test(NAME plain.${name}
-    COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN})
+    COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN})
   set_tests_properties(plain.${name} PROPERTIES
     ENVIRONMENT RAFT_PROGRAMS=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 endfunction()

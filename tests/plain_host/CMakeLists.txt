@@ -13,10 +13,10 @@ test_program(plain-service-tests raft-core plain_service_test.cpp)
 include_switchable_plain_raft(plain-service-tests)
 add_test(NAME plain.simulated_service COMMAND plain-service-tests --gtest_brief=1)
 add_test(NAME plain.programs
-  COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/programs_test.py -v)
-add_test(NAME plain.paxos COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/paxos_test.py -v)
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/programs_test.py -v)
+add_test(NAME plain.paxos COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/paxos_test.py -v)
 add_test(NAME plain.fuzzer
-  COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/fuzzer_test.py -v)
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/fuzzer_test.py -v)
 
 # Readers compile these with one g++ command. The targets put them in front of the linter.
 foreach(version election replication safety membership paxos testing)

@@ -1,7 +1,5 @@
 # The module from JavaScript, and the JavaScript that leads it: where the module can be made.
 include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
-find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
-find_program(PYTHON python3 REQUIRED)
 if(RAFT_PLAYGROUND)
   set(reason "")
   if(NOT TARGET playground)

@@ -24,9 +24,6 @@ endfunction()
 
 # add_raftd_test(NAME SCRIPT ARGUMENT...): a Python script whose first argument is raftd.
 function(add_raftd_test name script)
-  # Debian's own Python has the client libraries that Debian's packages bring.
-  find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
-  find_program(PYTHON python3 REQUIRED)
   set(reason "")
   if(NOT TARGET raftd)
     set(reason "raftd is not built (./learn doctor lists the packages it needs)")

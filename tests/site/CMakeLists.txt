@@ -1,7 +1,5 @@
 # The published site: the scripts that assemble it, and the result in a browser.
 include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
-find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
-find_program(PYTHON python3 REQUIRED)
 add_test(NAME site.scripts COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/publish_test.py)
 if(RAFT_PLAYGROUND)
   add_node_test("" site.browser ${CMAKE_CURRENT_SOURCE_DIR}/site.test.mjs)

@@ -1,6 +1,4 @@
 # Compiler warnings fail the tests, not a reader's build.
-find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
-find_program(PYTHON python3 REQUIRED)
 add_test(NAME build.warnings
   COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/check_warnings.py ${CMAKE_BINARY_DIR})
 add_test(NAME build.warnings_are_recorded
