@@ -3,6 +3,7 @@
 set(RAFT_TEST_TIMEOUT 1800 CACHE STRING "Seconds after which ctest stops a test with no TIMEOUT")
 file(WRITE ${PROJECT_BINARY_DIR}/DartConfiguration.tcl "TimeOut: ${RAFT_TEST_TIMEOUT}\n")
 
+find_program(PYTHON python3 REQUIRED)
 file(CONFIGURE OUTPUT labels.cmake @ONLY CONTENT [[
 execute_process(
   COMMAND [==[@PYTHON@]==] -B [==[@CMAKE_CURRENT_SOURCE_DIR@/labels.py]==]
