@@ -4,6 +4,10 @@
 #include <cstddef>
 #include <cstring>
 
+#if defined(__x86_64__) && defined(__GNUC__)
+#include <cpuid.h>
+#endif
+
 namespace raft {
 namespace {
 
@@ -38,12 +42,16 @@ std::uint32_t four_bytes(const char* at) {
 #if defined(__x86_64__) && defined(__GNUC__)
 // Some processors have an instruction for this very checksum.
 bool processor_has_crc32c() {
-  static const bool has = __builtin_cpu_supports("sse4.2");
+  // __builtin_cpu_supports needs a run-time library that zig lacks.
+  static const bool has = [] {
+    unsigned eax = 0, ebx = 0, ecx = 0, edx = 0;
+    return __get_cpuid(1, &eax, &ebx, &ecx, &edx) != 0 && (ecx & bit_SSE4_2) != 0;
+  }();
   return has;
 }
 
-[[gnu::target("sse4.2")]] std::uint32_t crc32c_by_processor(std::string_view bytes,
-                                                            std::uint32_t before) {
+[[gnu::target("sse4.2,crc32")]] std::uint32_t crc32c_by_processor(std::string_view bytes,
+                                                                  std::uint32_t before) {
   std::uint64_t crc = ~before;
   for (; bytes.size() >= 8; bytes.remove_prefix(8)) {
     std::uint64_t eight = 0;
