@@ -3,12 +3,29 @@
 
 not_offered=$LOG_DIR/packages-not-offered # saved, so that the next run does not ask apt again
 package_list_updated=''
+sudo_denied=''
+
+APT_CANNOT_HELP=3 # a return code
+APT_OBSTACLE=''   # a line that says why
+NO_ROOT="Some packages are missing, and only root can install them with apt-get."
 
 may_use_apt() { # may_use_apt ENTRY...: asks for a password only if one of them is required
-  has apt-get || return 1
+  if ! has apt-get; then
+    APT_OBSTACLE="Some packages are missing, and this system has no apt-get."
+    return 1
+  fi
   ((EUID == 0)) && return 0
-  has sudo || return 1
-  sudo -n true 2>/dev/null || { [[ -t 0 && -n $(required_names "$@") ]] && sudo -v; }
+  if has sudo && [[ -z $sudo_denied ]]; then
+    sudo -n true 2>/dev/null && return 0
+    if [[ -t 0 && -n $(required_names "$@") ]]; then
+      say "Some packages are missing. Enter your password to install them with apt-get," \
+        "or press Ctrl-D to go on without root."
+      sudo -v && return 0
+      sudo_denied=yes
+    fi
+  fi
+  APT_OBSTACLE=$NO_ROOT
+  return 1
 }
 
 as_root() {
@@ -23,20 +40,42 @@ update_package_list() {
     package_list_updated=yes
 }
 
-offered_entries() { # offered_entries ENTRY...: omits optional ones that this release lacks
-  local entry name
+candidate_versions() { # candidate_versions PACKAGE...: prints "PACKAGE VERSION" for those on offer
+  LC_ALL=C apt-cache policy "$@" |
+    awk '/^[^ ]/ { sub(/:.*/, ""); name = $0 }
+      $1 == "Candidate:" && $2 ~ /^[0-9]/ { sub(/^[0-9]+:/, "", $2); print name, $2 }'
+}
+
+# choose_offered ENTRY...: sets `offered` to the packages that this release has. Fails if it lacks a
+# required one, or if that is too old.
+choose_offered() {
+  local candidates entry name version minimum
+  candidates=$(candidate_versions "${@%%:*}")
   for entry; do
     name=${entry%%:*}
-    if [[ $entry != *\? || $(LC_ALL=C apt-cache policy "$name") == *'Candidate: '[0-9]* ]]; then
-      echo "$entry"
-    else
+    version=$(awk -v name="$name" '$1 == name { print $2; exit }' <<<"$candidates")
+    case $name in
+      g++) minimum=$MIN_GCC ;;
+      cmake) minimum=$MIN_CMAKE ;;
+      python3) minimum=$MIN_PYTHON ;;
+      *) minimum=0 ;;
+    esac
+    if [[ -z $version && $entry == *\? ]]; then
       say "  ($name is optional and not available here; continuing without it)"
       echo "$entry" >>"$not_offered"
+    elif [[ -z $version ]]; then
+      APT_OBSTACLE="apt-get has no package $name on this system."
+      return 1
+    elif ! is_at_least "$version" "$minimum"; then
+      APT_OBSTACLE="apt-get's $name $version is too old: $minimum or newer is needed"
+      return 1
+    elif [[ " ${offered[*]} " != *" $name "* ]]; then
+      offered+=("$name")
     fi
   done
 }
 
-omit_not_offered() { # filters out the entries that offered_entries has omitted before
+omit_not_offered() { # filters out the optional entries that apt-get did not offer before
   if [[ -s $not_offered ]]; then grep -vxFf "$not_offered" || true; else cat; fi
 }
 
@@ -45,15 +84,33 @@ run_apt_install() {
   as_root apt-get install -y --no-install-recommends "$@"
 }
 
-install_with_apt() { # install_with_apt ENTRY...
-  local names=()
+install_entries() { # install_entries ENTRY...
+  local names=() offered=()
   read_lines names < <(printf '%s\n' "${@%%:*}" | unique_lines)
   say "Installing these missing packages with apt-get:" "$(indented_list "${names[@]}")"
   update_package_list || return 1
-  read_lines names < <(offered_entries "$@" | cut -d: -f1 | unique_lines)
-  local title="installing ${#names[@]} packages"
-  ((${#names[@]} != 1)) || title=${title%s}
-  ((${#names[@]} == 0)) || try_phase "$title" apt-install run_apt_install "${names[@]}"
+  choose_offered "$@" || return $APT_CANNOT_HELP
+  local title="installing ${#offered[@]} packages"
+  ((${#offered[@]} != 1)) || title=${title%s}
+  ((${#offered[@]} == 0)) || try_phase "$title" apt-install run_apt_install "${offered[@]}"
+}
+
+# install_with_apt ENTRY...: installs those that are missing. If a required one stays missing, it
+# returns 1 after an error of apt-get, or else APT_CANNOT_HELP.
+# shellcheck disable=SC2034 # setup.sh reads APT_OBSTACLE
+install_with_apt() {
+  local missing=() outdated='' status=$APT_CANNOT_HELP
+  read_lines missing < <(missing_packages "$@" | omit_not_offered | unique_lines)
+  ((${#missing[@]} > 0)) || return 0
+  [[ " $* " != *" cmake:"* ]] || outdated=$(outdated_tools)
+  if [[ -n $outdated ]]; then
+    APT_OBSTACLE=$outdated # more packages would be of no use
+  elif may_use_apt "${missing[@]}"; then
+    lock_checkout
+    install_entries "${missing[@]}" && status=0 || status=$?
+    unlock_checkout
+  fi
+  [[ -z $(required_names "${missing[@]}") ]] || return "$status"
 }
 
 # unpack_with_apt PACKAGE TITLE LOG COMMAND...: a phase that calls apt-get download. If it fails,
@@ -61,7 +118,7 @@ install_with_apt() { # install_with_apt ENTRY...
 unpack_with_apt() {
   has apt-get || return 0
   lock_checkout
-  if ! apt-cache show "$1" >/dev/null 2>&1 && may_use_apt "$1:?"; then
+  if ! uses_environment && ! apt-cache show "$1" >/dev/null 2>&1 && may_use_apt "$1:?"; then
     update_package_list || true
   fi
   try_phase "${@:2}" || true

@@ -1,6 +1,18 @@
 # shellcheck shell=bash
 # ./learn book, play, site and refresh.
 
+# Debian has packages of the own-Raft editor's libraries, but conda-forge does not. If npm fails,
+# the book is built without the editor.
+set_up_editor() {
+  local directory=build/tools/editor
+  uses_environment && [[ ! -f $directory/node_modules/.package-lock.json ]] || return 0
+  lock_checkout
+  try_phase "installing the editor's libraries" npm-editor npm install --prefix $directory \
+    --no-save --ignore-scripts --no-audit --no-fund \
+    codemirror@5.65.21 acorn@8.19.2 acorn-walk@8.3.5 || true
+  unlock_checkout
+}
+
 do_book() { # do_book [--open | --serve [PORT] | epub | pdf]
   local form=${1:-} printer=() port=${2:-8000}
   [[ $form == --serve ]] || reject_extra_arguments "book${form:+ $form}" "${@:2}"
@@ -10,6 +22,7 @@ do_book() { # do_book [--open | --serve [PORT] | epub | pdf]
     pdf) printer=(chromium:chromium) ;;
     *) usage_error "./learn book $form: unknown argument. Use --open, --serve, epub or pdf." ;;
   esac
+  [[ $form == epub || $form == pdf ]] || prefer_environment_for "${PLAYGROUND_PACKAGES[@]}"
   require_packages "${BUILD_PACKAGES[@]}" "${BOOK_PACKAGES[@]}" "${printer[@]}"
   case $form in
     epub) build_epub ;;
@@ -27,6 +40,7 @@ do_book() { # do_book [--open | --serve [PORT] | epub | pdf]
 build_book() {
   local entries=("${PLAYGROUND_PACKAGES[@]}" "${EDITOR_PACKAGES[@]}")
   require_packages "${entries[@]/%/?}"
+  set_up_editor
   build_targets "building the book" book book-text
   show_book "$@"
   [[ -e build/book/html/_static/playground ]] || say "" \
@@ -96,6 +110,7 @@ do_site() { # do_site [--address URL]
   address=$("$PYTHON" -B docs/_publish/address.py "$address") || exit
   require_packages "${BUILD_PACKAGES[@]}" "${BOOK_PACKAGES[@]}" "${PLAYGROUND_PACKAGES[@]}" \
     "${SITE_PACKAGES[@]}"
+  set_up_editor
   build_targets "building the optimized playground" site-playground playground-published
   RAFT_BOOK_ADDRESS=$address build_targets "building the HTML, PDF and EPUB" site book-site
   say "The site is in $(user_path build/site). Upload it to ${address:-any static web host}" \

@@ -8,7 +8,8 @@ open_page() { # open_page FILE: fails if this machine has no browser or no scree
   local opener=xdg-open
   ! is_macos || opener=open
   if has $opener && [[ $opener == open || -n ${DISPLAY:-}${WAYLAND_DISPLAY:-} ]]; then
-    $opener "$1" >/dev/null 2>&1 &
+    # The browser must not keep its cache in build/, as the private environment's tools do.
+    env ${USER_CACHE_HOME:+"XDG_CACHE_HOME=$USER_CACHE_HOME"} $opener "$1" >/dev/null 2>&1 &
     return 0
   fi
   say "No browser was found. Open that file on a machine that has one."

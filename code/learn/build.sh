@@ -5,21 +5,41 @@ configure() { try_configure "$@" || exit "$FAILURE_CODE"; }
 
 try_configure() { # try_configure PRESET DIRECTORY
   local cache=$2/CMakeCache.txt outdated
-  if [[ -f $cache ]] && ! grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$CHECKOUT" "$cache"; then
-    rm -rf "$cache" "$2/CMakeFiles" "$2/build.ninja" # the checkout was moved or copied
-  fi
-  if [[ -f $2/build.ninja && ! CMakePresets.json -nt $cache ]] && ! installed_since "$cache"; then
+  if [[ -f $2/build.ninja && ! CMakePresets.json -nt $cache ]] && is_reusable "$2" &&
+    ! installed_since "$cache"; then
     return 0
   fi
   outdated=$(outdated_tools)
-  [[ -z $outdated ]] || fail "$outdated"
+  [[ -z $outdated ]] || replace_outdated_tools "$outdated"
+  require_writable_build
+  [[ ! -f $cache ]] || is_reusable "$2" || forget_build "$2"
+  mkdir -p "$2" && toolchain_id >"$2/toolchain.txt" || return 1
   try_phase "configuring ($1)" "configure-$1" cmake --preset "$1" || return 1
   touch "$cache" # CMake does not rewrite an unchanged cache
 }
 
+has_same_toolchain() { # has_same_toolchain DIRECTORY: as when it was configured
+  local saved=system
+  [[ ! -f $1/toolchain.txt ]] || read -r saved <"$1/toolchain.txt" || return 1
+  [[ $saved == "$(toolchain_id)" ]]
+}
+
+is_reusable() { # is_reusable DIRECTORY: not if the checkout was moved or copied
+  grep -qsxF "CMAKE_HOME_DIRECTORY:INTERNAL=$CHECKOUT" "$1/CMakeCache.txt" &&
+    has_same_toolchain "$1"
+}
+
+# Without its log, Ninja rebuilds everything. Dates would not do: the files of a new package are
+# often older than our objects.
+forget_build() { # forget_build DIRECTORY
+  rm -rf "${1:?}"/{CMakeCache.txt,CMakeFiles,build.ninja,.ninja_log,.ninja_deps} \
+    "${1:?}"/{wasm,wasm-published,plain-raft} "${1:?}"/book/*doctrees
+}
+
 installed_since() { # installed_since FILE: whether a package may be newer than the file
   local path
-  for path in "$LOG_DIR/apt-install.log" /var/lib/dpkg/status /usr/{,local/}{bin,include}; do
+  for path in "$LOG_DIR/apt-install.log" /var/lib/dpkg/status /usr/{,local/}{bin,include} \
+    build/tools/editor/node_modules; do
     [[ ! $path -nt $1 ]] || return 0
   done
   return 1
@@ -39,10 +59,10 @@ build_quietly() { # like build_targets, but prints nothing if the targets are up
 }
 
 build_raft() {
-  if [[ ! -x build/bin/raft ]]; then
-    require_packages "${BUILD_PACKAGES[@]}"
-  elif [[ ! -w build ]]; then
+  if [[ -x build/bin/raft && ! -w build ]]; then
     return 0 # another user has built it
+  elif [[ ! -x build/bin/raft ]] || ! has_same_toolchain build; then
+    require_packages "${BUILD_PACKAGES[@]}"
   fi
   build_quietly "building" build raft-program
 }
@@ -71,6 +91,7 @@ do_simulate-members() { # a separate program, so that raft builds faster
 do_clean() {
   reject_extra_arguments clean "$@"
   lock_checkout
+  delete_external_environment
   if build_is_mounted; then find build/ -mindepth 1 -delete; else rm -rf build; fi ||
     fail "Could not delete all of $CHECKOUT/build. Check its permissions."
   say "Deleted build/."

@@ -7,6 +7,7 @@ may_build() { [[ -w build || ! -e build ]]; }
 
 run_tour() {
   run_plain_raft
+  ! may_build || prefer_environment_for "${BOOK_PACKAGES[@]}" "${PLAYGROUND_PACKAGES[@]}"
   say "Next is a larger cluster in the simulator. Its first build takes a few minutes." ""
   do_demo
   say ""
@@ -40,19 +41,12 @@ run_plain_raft() {
 
 compile_plain_raft() { # compile_plain_raft SOURCE_DIRECTORY PROGRAM
   # A user who cannot install g++ gets the whole list of missing packages in one message.
-  if has g++ || may_use_apt g++:g++; then
-    require_packages g++:g++
-  else
-    require_packages "${BUILD_PACKAGES[@]}"
-  fi
+  has g++ || uses_environment || may_use_apt g++:g++ || require_packages "${BUILD_PACKAGES[@]}"
   lock_checkout
-  if [[ ! $2 -nt $1/main.cpp || ! $2 -nt $1/raft.h ]]; then
+  if [[ ! $2 -nt $1/main.cpp || ! $2 -nt $1/raft.h ]] || ! has_same_toolchain build; then
+    require_compiler
     PARTIAL_FILE=$2
-    phase "compiling the plain Raft" plain-raft g++ -std=c++20 "$1/main.cpp" -o "$2" || {
-      [[ -z $(outdated_compiler) ]] || fail "$(outdated_compiler)"
-      show_log_excerpt "$LOG_DIR/plain-raft.log"
-      exit "$FAILURE_CODE"
-    }
+    required_phase "compiling the plain Raft" plain-raft g++ -std=c++20 "$1/main.cpp" -o "$2"
     PARTIAL_FILE=''
   fi
   unlock_checkout
@@ -74,7 +68,7 @@ do_demo() { # do_demo [N] [OPTION...]: saves a trace in build/, unless the optio
   fi
   case $number in
     11 | store | 11-store | all) # this demo ends with real processes, if raftd can be built
-      if [[ -w build && -z $(missing_packages "${RAFTD_PACKAGES[@]}") ]]; then
+      if [[ -w build && -z $(missing_required_names "${RAFTD_PACKAGES[@]}") ]]; then
         build_targets "building" build raftd
       fi
       ;;
@@ -98,7 +92,6 @@ do_database() { # do_database [CHAPTER]
     *) usage_error "./learn database $1: choose a chapter from 6 to 10, as in ./learn database 6" ;;
   esac
   reject_extra_arguments "database ${1-}" "${@:2}"
-  require_packages g++:g++
-  [[ -z $(outdated_compiler) ]] || fail "$(outdated_compiler)"
+  require_compiler
   exec code/cli/database.sh "${1-10}" 3>&-
 }

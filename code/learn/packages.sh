@@ -6,7 +6,7 @@
 
 BUILD_PACKAGES=(g++:g++ cmake:cmake ninja-build:ninja 'libfmt-dev:<fmt/core.h>'
   'nlohmann-json3-dev:<nlohmann/json.hpp>' 'libcli11-dev:<CLI/CLI.hpp>'
-  'libreadline-dev:<readline/readline.h>' 'ccache:ccache?' 'esbuild:esbuild?')
+  'libreadline-dev:<readline/readline.h>?' 'ccache:ccache?' 'esbuild:esbuild?')
 BOOK_PACKAGES=(doxygen:doxygen graphviz:dot python3-sphinx:sphinx-build
   'python3-breathe:import breathe' 'python3-myst-parser:import myst_parser'
   'python3-sphinx-copybutton:import sphinx_copybutton' 'furo:import furo')
@@ -26,11 +26,12 @@ SITE_PACKAGES=(chromium:chromium zopfli:zopfli binaryen:wasm-opt "${EDITOR_PACKA
 RAFTD_PACKAGES=('libgrpc++-dev:<grpcpp/grpcpp.h>' protobuf-compiler-grpc:grpc_cpp_plugin
   'libprotobuf-dev:<google/protobuf/message.h>' protobuf-compiler:protoc
   'libboost-dev:<boost/beast.hpp>' 'libssl-dev:<openssl/evp.h>' 'libcrypt-dev:<crypt.h>'
-  'libyaml-cpp-dev:<yaml-cpp/yaml.h>' 'libjose-dev:<jose/jws.h>'
+  'libyaml-cpp-dev:<yaml-cpp/yaml.h>' 'libjose-dev:<jose/jws.h>?'
   'prometheus-cpp-dev:<prometheus/registry.h>' 'etcd-client:etcdctl?')
 RAFTD_TEST_PACKAGES=('python3-etcd3:import etcd3?' 'python3-grpcio:import grpc?'
   'python3-etcd3gw:import etcd3gw?' 'curl:curl?' 'openssl:openssl?' 'systemd:systemd-analyze?'
   'python3-jwt:import jwt?' 'python3-cryptography:import cryptography?' 'jq:jq?')
+CLANGD_TEST_PACKAGES=('clangd-19:clangd-19?')
 TUTOR_TEST_PACKAGES=('tmux:tmux?' 'clangd:clangd?')
 LOAD_GENERATOR_PACKAGES=('libnghttp2-dev:<nghttp2/nghttp2.h>')
 NODE_PACKAGES=('nodejs:node?' 'npm:npm?')
@@ -38,30 +39,46 @@ BROWSER_TEST_PACKAGES=('chromium:chromium?' "${NODE_PACKAGES[@]}")
 
 MIN_GCC=12
 MIN_CMAKE=3.25
+MIN_PYTHON=3.11
 
 # Debian's own Python has the modules that Debian's packages install.
 PYTHON=python3
 [[ ! -x /usr/bin/python3 ]] || PYTHON=/usr/bin/python3
-has_python() { has "$PYTHON"; }
+
+has_python() { # whether one is recent enough; sets PYTHON to it
+  local program check="import sys; sys.exit(sys.version_info < (${MIN_PYTHON/./,}))"
+  for program in "$PYTHON" python3; do
+    if "$program" -I -S -c "$check" 2>/dev/null; then
+      PYTHON=$program
+      return 0
+    fi
+  done
+  return 1
+}
 
 probe_succeeds() { # probe_succeeds PROBE
   case $1 in
     '') ! has apt-get ;; # only a package manager could tell
     \<*) g++ -E -x c++ - <<<"#include $1" >/dev/null 2>&1 ;;
     import*) "$PYTHON" -c "$1" 2>/dev/null ;;
+    python3) has_python ;;
     *) has "$1" ;;
   esac
 }
 
 missing_packages() { # missing_packages ENTRY...: prints the entries that are not installed
   local entry probe installed=''
-  ! has dpkg-query || installed=$(
+  uses_environment || ! has dpkg-query || installed=$(
     dpkg-query -W -f '${Package} ${db:Status-Status}\n' "${@%%:*}" 2>/dev/null || true
   )
   for entry; do
     probe=${entry#*:}
-    [[ $'\n'$installed$'\n' == *$'\n'"${entry%%:*} installed"$'\n'* ]] ||
-      probe_succeeds "${probe%\?}" || echo "$entry"
+    if uses_environment; then
+      environment_provides "${entry%%:*}" "${probe%\?}"
+    else
+      [[ $'\n'$installed$'\n' == *$'\n'"${entry%%:*} installed"$'\n'* ]] ||
+        probe_succeeds "${probe%\?}"
+    fi || echo "$entry"
   done
 }
 
@@ -70,19 +87,28 @@ required_names() { # required_names ENTRY...: prints the names of those that are
   for entry; do [[ $entry == *\? ]] || echo "${entry%%:*}"; done
 }
 
+missing_required_names() { # missing_required_names ENTRY...
+  local entry required=()
+  for entry; do [[ $entry == *\? ]] || required+=("$entry"); done
+  ((${#required[@]} == 0)) || missing_packages "${required[@]}" | cut -d: -f1 | unique_lines
+}
+
 unique_lines() { awk '!listed[$0]++'; } # several lists may name the same package
 
+compiler_version() { if is_macos; then g++ -dumpversion; else g++ -dumpfullversion; fi; }
 cmake_version() { cmake --version | sed -n '1s/[^0-9]*//p'; }
 
 outdated_compiler() { # prints a sentence if g++ is too old
   local version
-  version=$(g++ -dumpfullversion)
+  has g++ && ! is_macos || return 0 # there, g++ is Apple's clang
+  version=$(compiler_version)
   is_at_least "$version" $MIN_GCC || echo "g++ $version is too old: $MIN_GCC or newer is needed"
 }
 
 outdated_tools() { # prints a sentence for each build tool that is too old
   local version
   outdated_compiler
+  has cmake || return 0
   version=$(cmake_version)
   is_at_least "$version" $MIN_CMAKE ||
     echo "cmake $version is too old: $MIN_CMAKE or newer is needed"

@@ -1,90 +1,89 @@
 # shellcheck shell=bash
-# Provides the packages that a command needs, and has ./learn setup and ./learn doctor.
+# Provides the packages that a command needs, with apt-get or in the private environment, and has
+# ./learn setup. An ENTRY is as in packages.sh.
 
 require_packages() { try_require_packages "$@" || exit "$FAILURE_CODE"; }
 
-try_require_packages() { # try_require_packages ENTRY...: installs the missing ones, or says why not
-  local missing=() required=() status=0
-  read_lines missing < <(missing_packages "$@" | omit_not_offered | unique_lines)
-  ((${#missing[@]} > 0)) || return 0
-  read_lines required < <(required_names "${missing[@]}")
-  if may_use_apt "${missing[@]}"; then
-    lock_checkout
-    install_with_apt "${missing[@]}" || ((${#required[@]} == 0)) || status=1
-    unlock_checkout
-    return $status
-  elif ((${#required[@]} > 0)); then
-    if has apt-get; then
-      show_error "Some packages are missing. Ask an administrator to run this command:" "" \
-        "  apt-get install --no-install-recommends ${required[*]}" "" \
-        "To run the demos without root access, see" \
-        "docs/other-systems.md (Unpacking the libraries without root)."
-    else
-      show_error "Some required packages are missing. Run ./learn doctor to list them."
+try_require_packages() { # try_require_packages ENTRY...: provides them, or says why it cannot
+  local status=0 names=()
+  if ! uses_environment; then
+    install_with_apt "$@" || status=$?
+    ((status == APT_CANNOT_HELP)) || return $status
+    read_lines names < <(missing_required_names "$@")
+    if ! may_switch_to_environment || environment_lacks_any "${names[@]}"; then
+      explain_missing "${names[@]}"
+      return 1
+    elif ! find_conda >/dev/null; then
+      explain_missing "${names[@]}"
+      explain_how_to_get_conda 3>&2
+      return 1
     fi
-    return 1
+  fi
+  try_use_environment ${APT_OBSTACLE:+"$APT_OBSTACLE"} || return 1
+  read_lines names < <(missing_required_names "$@")
+  ((${#names[@]} == 0)) && return 0
+  show_error "This command needs packages that the private environment does not have:" \
+    "$(indented_list "${names[@]}")" "These are Debian's names. See docs/other-systems.md."
+  return 1
+}
+
+explain_missing() { # explain_missing PACKAGE...
+  if [[ $APT_OBSTACLE == "$NO_ROOT" ]]; then
+    show_error "Some packages are missing. Ask an administrator to run this command:" "" \
+      "  apt-get install --no-install-recommends $*" ""
+  else
+    show_error "$APT_OBSTACLE"
+    (($# == 0)) || say "These are missing (Debian's names):" "$(indented_list "$@")" "" 3>&2
   fi
 }
 
-require_python() { has_python || require_packages python3:python3; }
+replace_outdated_tools() { # replace_outdated_tools REASON: switches to the environment, or exits
+  may_switch_to_environment || fail "$1"
+  try_use_environment "$1" || exit "$FAILURE_CODE"
+}
 
-do_setup() { # do_setup [--all | AREA...]: fails if even an optional package stays missing
-  local need_list needs entries=() missing=()
+# prefer_environment_for ENTRY...: switches now if a later step would. Everything that is compiled
+# before a switch must be compiled again.
+prefer_environment_for() {
+  if ((EUID == 0)) && has apt-get; then return 0; fi
+  may_switch_to_environment && find_conda >/dev/null || return 0
+  [[ -z $(missing_required_names "$@") ]] || may_use_apt "$@" ||
+    try_use_environment "$APT_OBSTACLE" || exit "$FAILURE_CODE"
+}
+
+require_python() {
+  if ! uses_environment && has_python; then return 0; fi
+  require_packages python3:python3
+  uses_environment || has_python ||
+    replace_outdated_tools "Python is too old: $MIN_PYTHON or newer is needed"
+}
+
+require_compiler() {
+  local outdated
+  require_packages g++:g++
+  outdated=$(outdated_compiler)
+  [[ -z $outdated ]] || replace_outdated_tools "$outdated"
+}
+
+do_setup() { # do_setup [--all | AREA...]: with apt-get, fails if an optional package stays missing
+  local need_list needs entries=() missing=() outdated
   require_python
   need_list=$(test_runner needs default "$@")
   read -ra needs <<<"$need_list tutor"
   set_up_for_tests "${needs[@]}"
+  outdated=$(outdated_tools)
+  [[ -z $outdated ]] || replace_outdated_tools "$outdated"
   read_lines entries < <(packages_for_tests "${needs[@]}")
   read_lines missing < <(
     missing_packages "${entries[@]}" | omit_not_offered | cut -d: -f1 | unique_lines
   )
-  ((${#missing[@]} == 0)) || fail "These optional packages are still missing: ${missing[*]}" \
-    "Install them, or run ./learn setup as root. Tests that need them are skipped."
-  say "All packages are installed."
-}
-
-do_doctor() {
-  reject_extra_arguments doctor "$@"
-  local missing=() outdated=''
-  read_lines missing < <(
-    missing_packages "${BUILD_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${BOOK_PACKAGES[@]}"
-  )
-  if ((${#missing[@]} > 0)); then
-    show_how_to_install "${missing[@]}"
-    list_missing "the raft program" "${BUILD_PACKAGES[@]}"
-    list_missing "the book" "${BOOK_PACKAGES[@]}"
-    list_missing "exercises in C++" "${EXERCISE_PACKAGES[@]}"
-  fi
-  list_missing "./learn test --all and coverage (they install these)" "${COVERAGE_PACKAGES[@]}"
-  list_missing "the playground (./learn play and ./learn book install these)" \
-    "${PLAYGROUND_PACKAGES[@]}"
-  list_missing "the own-Raft editor (./learn book installs these)" "${EDITOR_PACKAGES[@]}"
-  list_missing "the website (./learn site installs these)" "${SITE_PACKAGES[@]}"
-  list_missing "the Debian packages (./learn package installs these)" "${PACKAGING_PACKAGES[@]}"
-  list_missing "the raftd server (./learn serve installs these)" "${RAFTD_PACKAGES[@]}"
-  list_missing "the raftd tests (./learn test installs these)" "${RAFTD_TEST_PACKAGES[@]}"
-  list_missing "the browser tests (./learn test installs these)" "${BROWSER_TEST_PACKAGES[@]}"
-  if has g++ && has cmake; then outdated=$(outdated_tools); fi
-  [[ -z $outdated ]] || say "$outdated"
-  [[ ${#missing[@]} == 0 && -z $outdated ]] || exit 1
-  say "All required packages are installed. (g++ $(g++ -dumpfullversion), cmake $(cmake_version))"
-}
-
-show_how_to_install() { # show_how_to_install ENTRY...
-  local names=("${@%%:*}") sudo='' entry
-  if has apt-get; then
-    ((EUID == 0)) || sudo='sudo '
-    say "Missing: ${names[*]}" "" "Run ./learn as root or with sudo rights, or install them:" \
-      "  ${sudo}apt-get install --no-install-recommends ${names[*]}" ""
+  if ((${#missing[@]} == 0)); then
+    say "All packages are installed."
+  elif uses_environment; then
+    say "The private environment is ready. Tests that need these packages are skipped:" \
+      "$(indented_list "${missing[@]}")"
   else
-    say "This system has no apt-get, so ./learn cannot install packages. Install the" \
-      "following yourself. The Debian and Ubuntu package names are in parentheses."
-    for entry; do say "  ${entry#*:}  (${entry%%:*})"; done
+    fail "These optional packages are still missing: ${missing[*]}" \
+      "Install them, or run ./learn setup as root. Tests that need them are skipped."
   fi
-}
-
-list_missing() { # list_missing PURPOSE ENTRY...
-  local missing=()
-  read_lines missing < <(missing_packages "${@:2}")
-  ((${#missing[@]} == 0)) || say "For $1: ${missing[*]%%:*}"
 }

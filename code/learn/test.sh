@@ -4,21 +4,34 @@
 test_runner() { RAFT_LOGS=$(user_path "$LOG_DIR") "$PYTHON" -B tests/runner/run_tests.py "$@"; }
 
 do_test() { # do_test [--all | AREA...]: an area that fails does not stop the others
-  local need_list needs steps=() step name area preset kind title broken_area=''
+  local need_list needs steps=() step name area preset kind title broken_area='' missing
   require_python
   need_list=$(test_runner needs "$@")
   read -ra needs <<<"$need_list"
   set_up_for_tests "${needs[@]}"
+  local unmet_needs=() need
+  for need in "${needs[@]}"; do [[ -z $(missing_for_need "$need") ]] || unmet_needs+=("$need"); done
   read_lines steps < <(test_runner plan "$@")
   for step in "${steps[@]}"; do
     read -r name area preset kind title <<<"$step"
-    [[ $area == "$broken_area" ]] ||
+    missing=$(missing_for_area "$area" "${unmet_needs[@]}")
+    if [[ -n $missing ]]; then
+      test_runner skip "$name" "not installed: ${missing//$'\n'/, }"
+    elif [[ $area != "$broken_area" ]]; then
       run_test_step "$name" "$preset" "$kind" "$title" || broken_area=$area
+    fi
   done
   local report color=$GREEN status=0
   report=$(test_runner report "$@") || color=$RED status=1
   say "${report%$'\n'*}" "$color${report##*$'\n'}$PLAIN"
   return $status
+}
+
+missing_for_area() { # missing_for_area AREA UNMET_NEED...: prints a package on each line
+  (($# > 1)) || return 0
+  local area_needs need
+  area_needs=$(test_runner needs "$1")
+  for need in "${@:2}"; do [[ " $area_needs " != *" $need "* ]] || missing_for_need "$need"; done
 }
 
 run_test_step() { # run_test_step NAME PRESET KIND TITLE: fails if the area cannot continue

@@ -13,10 +13,11 @@ packages_for_need() { # packages_for_need NEED: prints entries as in packages.sh
     browser) entries=("${BROWSER_TEST_PACKAGES[@]}" "${EDITOR_PACKAGES[@]/%/?}") ;;
     node | node-client) entries=("${NODE_PACKAGES[@]}") ;;
     tutor) entries=("${TUTOR_TEST_PACKAGES[@]}") ;;
+    clangd) entries=("${CLANGD_TEST_PACKAGES[@]}") ;;
     go) entries=(golang-go:go) ;;
     package) entries=("${PACKAGING_PACKAGES[@]}") ;;
     publish) entries=("${PLAYGROUND_PACKAGES[@]}" "${SITE_PACKAGES[@]}") ;;
-    etcd | patroni | kubernetes | prometheus) return 0 ;;
+    etcd | linters | patroni | kubernetes | prometheus) return 0 ;;
     *) fail "tests/runner/tiers.toml: add the need '$1' to code/learn/test_packages.sh." ;;
   esac
   printf '%s\n' "${entries[@]}"
@@ -28,13 +29,42 @@ packages_for_tests() { # packages_for_tests NEED...
   for need; do packages_for_need "$need"; done
 }
 
-set_up_for_tests() { # set_up_for_tests NEED...
-  local list entries=() need
+# Needs that only Debian may be able to meet. Without one, its areas are skipped as a whole.
+is_debian_need() { [[ " clang go linters load package publish " == *" $1 "* ]]; }
+
+missing_for_need() { # missing_for_need NEED: prints what keeps its areas from running
+  local entries=()
+  is_debian_need "$1" || return 0
+  if [[ $1 == linters ]]; then # tests/lint/ installs them itself, with apt-get
+    if uses_environment || ! has apt-get; then echo "Debian's linters"; fi
+    return 0
+  fi
+  read_lines entries < <(packages_for_need "$1")
+  missing_required_names "${entries[@]}"
+}
+
+install_for_tests() { # install_for_tests NEED...
+  local list entries=() need essential=() status=0
   list=$(packages_for_tests "$@")
   read_lines entries <<<"$list"
-  require_packages "${entries[@]}"
+  if uses_environment; then
+    require_packages "${BUILD_PACKAGES[@]}" # a test that lacks another tool reports that itself
+    return
+  fi
+  install_with_apt "${entries[@]}" || status=$?
+  ((status == APT_CANNOT_HELP)) || return $status
+  for need; do is_debian_need "$need" || essential+=("$need"); done
+  read_lines entries < <(packages_for_tests "${essential[@]}")
+  prefer_environment_for "${entries[@]}"
+  uses_environment || require_packages "${entries[@]}"
+}
+
+set_up_for_tests() { # set_up_for_tests NEED...
+  local need
+  install_for_tests "$@"
   for need; do
     case $need in
+      book) set_up_editor ;;
       browser) set_up_npm tests/browser ;;
       node-client) set_up_npm tests/service/node_client ;;
       etcd) set_up_etcd ;;
@@ -90,11 +120,11 @@ extract_patroni() { # also lists the packages that it depends on, in build/tools
     >$work/libraries && rm $work/*.deb && mv $work build/tools/patroni
 }
 
-set_up_kubernetes() { # Debian has no kube-apiserver; without micromamba, its test is skipped
-  if [[ -x build/tools/kubernetes/bin/kube-apiserver ]] || ! has micromamba; then return 0; fi
+set_up_kubernetes() { # Debian has no kube-apiserver; without conda, its test is skipped
+  local prefix=$CHECKOUT/build/tools/kubernetes
+  if [[ -x $prefix/bin/kube-apiserver ]] || ! find_conda >/dev/null; then return 0; fi
   lock_checkout
-  try_phase "installing kube-apiserver into build/tools" kubernetes micromamba create --yes \
-    --prefix "$CHECKOUT/build/tools/kubernetes" --override-channels --channel conda-forge \
-    kubernetes-server=1.34 || true
+  try_phase "installing kube-apiserver into build/tools" kubernetes \
+    conda_create "$prefix" kubernetes-server=1.34 || true
   unlock_checkout
 }

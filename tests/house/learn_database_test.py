@@ -76,7 +76,8 @@ class Database(unittest.TestCase):
         self.assertIn("default_port=7001", text)
         script.write_text(text.replace("=7001", f"={self.port}"), encoding="utf-8")
         self.environment = {**os.environ, "PATH": f"{self.tools}:{os.environ['PATH']}",
-                            "TMPDIR": str(self.root / "scratch"), "FAKES": str(self.root / "fakes")}
+                            "TMPDIR": str(self.root / "scratch"), "FAKES": str(self.root / "fakes"),
+                            "RAFT_ENVIRONMENT": "system"}
 
     def processes(self):
         """The processes that this test has started, directly or not."""

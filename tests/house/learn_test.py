@@ -35,7 +35,11 @@ TOOLS = {
              [ ! -e slow ] || { echo $$ >slow; sleep 60; }
              [ ! -e steps ] || { echo "[1/5] step"; sleep 60; } ;;
         esac""",
-    "apt-cache": 'grep -qxsF "$2" not-in-this-release || echo "  Candidate: 1.0"',
+    "apt-cache": """
+        shift
+        for name; do
+          grep -qxsF "$name" not-in-this-release || printf "%s:\\n  Candidate: 99.0\\n" "$name"
+        done""",
     "ninja": 'echo "book: phony"',
     "g++": """
         case "$1" in
@@ -112,7 +116,7 @@ class SmallHouse(unittest.TestCase):
 
     def environment(self):
         return {**os.environ, "PATH": f"{self.root}/tools:{os.environ['PATH']}",
-                "RAFT_BIND_ADDRESS": self.bind_address}
+                "RAFT_BIND_ADDRESS": self.bind_address, "RAFT_ENVIRONMENT": "system"}
 
     def learn(self, *arguments, folder=None, typed=None, **options):
         return subprocess.run([typed or "./learn", *arguments], cwd=folder or self.root,
@@ -238,7 +242,7 @@ class SmallHouse(unittest.TestCase):
         self.script(self.root / "tools/dpkg-query", "cat installed")
         done = self.learn("setup")
         self.assertEqual(done.returncode, 0, done.stderr)
-        self.assertNotIn("cmake --", self.calls())
+        self.assertNotRegex(self.calls(), "cmake --(preset|build)")
         installed = (self.root / "installed").read_text(encoding="utf-8")
         self.assertIn("chromium installed", installed)
         for command in ("", "test", "exercise run", "play", "book pdf"):
@@ -272,6 +276,39 @@ class SmallHouse(unittest.TestCase):
         self.assertIn("build/packages:\n  made.deb\n", done.stdout)
         self.assertEqual(re.findall(r"cpack .*/(.*)", self.calls()), ["library.cmake"])
         self.assertNotRegex(self.calls(), "raftd|book")
+
+    def prepare_archives(self):
+        """Stands in for zig, cpack and the packer."""
+        self.script(self.root / "tools/cpack", "mkdir -p build/packages; : >build/packages/a.deb")
+        self.script(self.root / "code/packaging/find_zig.sh",
+                    '[ ! -e no-zig ] || { echo "needs zig" >&2; exit 77; }; echo "/the zig"')
+        (self.root / "code/packaging/archive.py").write_text(
+            "import os, sys\nos.makedirs(sys.argv[-1], exist_ok=True)\n"
+            "open(f'{sys.argv[-1]}/{sys.argv[2]}.tar.gz', 'w').close()\n", encoding="utf-8")
+        (self.root / "docs/_publish").mkdir(parents=True, exist_ok=True)
+        (self.root / "docs/_publish/address.py").touch()
+
+    def test_package_cross_compiles_only_the_archive_that_is_named(self):
+        self.prepare_archives()
+        done = self.learn("package", "linux-arm64")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertTrue(done.stdout.endswith("build/packages:\n  linux-arm64.tar.gz\n"))
+        self.assertEqual(re.findall(r"-DZIG=/the zig -DZIG_TARGET=(\S+)", self.calls()),
+                         ["aarch64-linux-musl"])
+        self.assertIn("--target book\n", self.calls())
+        self.assertNotIn("raftd", self.calls())
+
+    def test_package_without_zig_omits_the_archives_unless_they_are_named(self):
+        self.prepare_archives()
+        (self.root / "no-zig").touch()
+        done = self.learn("package", "archives")
+        self.assertEqual((done.returncode, done.stderr), (1, "needs zig\n"))
+        done = self.learn("package")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertRegex(done.stdout, r"(?s)Omitting the archives.*packages:\n  a.deb\n$")
+        (self.root / "no-zig").unlink()
+        self.assertEqual(self.learn("package").stdout.split()[-4:], [
+            "a.deb", "linux-arm64.tar.gz", "linux-x86_64.tar.gz", "macos-arm64.tar.gz"])
 
     def test_a_demo_leaves_its_trace_in_build(self):
         self.script(self.root / "tools/esbuild", "exit 0")
@@ -416,7 +453,7 @@ class SmallHouse(unittest.TestCase):
         self.script(self.root / "raft-for-tests", f'echo "ran ${{0##*/}}" >>"{self.root}/calls"')
         done = self.learn()
         self.assertEqual(done.returncode, 0, done.stderr)
-        steps = re.findall(r"^(?:apt-get|g\+\+ -std|ran|cmake).*", self.calls(), re.MULTILINE)
+        steps = re.findall(r"^(?:apt-get|g\+\+ -std|ran|cmake --p).*", self.calls(), re.MULTILINE)
         self.assertEqual(steps[:4], [
             "apt-get update",
             "apt-get install -y --no-install-recommends g++",
@@ -652,8 +689,6 @@ class SmallHouse(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
         self.assertIn("raft demo 6", done.stdout)
         self.assertIn("administrator to run this command:\n\n  apt-get install", done.stderr)
-        page, section = re.search(r"(\S+\.md) \((.*)\)", done.stderr).groups()
-        self.assertIn(f"\n## {section}\n", (LEARN.parent / page).read_text(encoding="utf-8"))
         self.assertIn("The book was not built", done.stdout)
         self.assertNotIn("apt-get install -y", self.calls())
 

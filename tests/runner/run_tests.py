@@ -8,6 +8,7 @@
     run_tests.py needs AREA...         print what must be installed for these areas
     run_tests.py plan AREA...          forget their old results, and print their steps
     run_tests.py run STEP              run one step and store its results
+    run_tests.py skip STEP REASON      store that a step was skipped
     run_tests.py report AREA...        print failures, skips and totals from the stored results
     run_tests.py ci-report AREA...     the same, but a skip fails the run
 
@@ -44,10 +45,20 @@ def plan(steps: Sequence[Step]) -> None:
         print(step.name, step.area.name, step.area.preset, step.kind, step.title)
 
 
-def run(table: Table, name: str) -> bool:
+def find_step(table: Table, name: str) -> Step:
     step = next((step for step in steps_for(table, ["--all"]) if step.name == name), None)
     if step is None:
         raise UsageError(f"There is no step '{name}'. `run_tests.py plan --all` lists the steps.")
+    return step
+
+
+def skip(step: Step, reason: str) -> None:
+    """A build is not a test, so it has no result."""
+    found = [] if step.kind == "build" else [Result(step.title, Outcome.SKIPPED, reason)]
+    results.save(results_file(step), found)
+
+
+def run(step: Step) -> bool:
     found = step.run()
     results.save(results_file(step), found)
     return all(result.outcome is not Outcome.FAILED for result in found)
@@ -82,7 +93,9 @@ def main(arguments: Sequence[str]) -> bool:
         case ["plan", *words]:
             plan(steps_for(table, words))
         case ["run", name]:
-            return run(table, name)
+            return run(find_step(table, name))
+        case ["skip", name, reason]:
+            skip(find_step(table, name), reason)
         case ["report" | "ci-report" as command, *words]:
             return report(steps_for(table, words), allow_skips=command == "report")
         case _:

@@ -125,7 +125,8 @@ class RealTable(unittest.TestCase):
             area = self.table.areas[name]
             self.assertEqual(area, Area(name, area.description, background=True, needs=area.needs,
                                         command=area.command))
-            self.assertLessEqual(set(area.needs), set(self.table.areas["default"].needs), name)
+            installed = {*self.table.areas["default"].needs, "linters"}  # they install themselves
+            self.assertLessEqual(set(area.needs), installed, name)
 
     def test_contributing_gives_existing_areas_for_every_folder_of_the_code(self) -> None:
         root = HERE.parents[1]
