@@ -7,7 +7,6 @@
 import contextlib
 import json
 import os
-import re
 import signal
 import socket
 import subprocess
@@ -102,8 +101,8 @@ class LogOutputs(unittest.TestCase):
 
     def test_no_other_file_takes_the_place_of_a_closed_stream(self):
         self.start("--log-outputs=stdout,stderr", launcher=["sh", "-c", 'exec "$@" >&- 2>&-', "sh"])
-        for stream in (1, 2):
-            self.assertEqual(os.readlink(f"/proc/{self.member.process.pid}/fd/{stream}"), os.devnull)
+        files = Path(f"/proc/{self.member.process.pid}/fd")
+        self.assertEqual([os.readlink(files / stream) for stream in "12"], 2 * [os.devnull])
         self.assertEqual(self.member.stop(), 0)
 
     def test_each_line_is_written_or_counted_once_the_reader_resumes(self):
@@ -120,7 +119,7 @@ class LogOutputs(unittest.TestCase):
                 self.member.stop()
         lines = (self.folder / "read").read_text(encoding="utf-8").strip().splitlines()
         messages = [json.loads(line)["msg"] for line in lines]
-        dropped = [int(match[1]) for text in messages if (match := re.match(r"dropped (\d+)", text))]
+        dropped = [int(text.split()[1]) for text in messages if text.startswith("dropped ")]
         self.assertEqual(len(messages) - len(dropped) + sum(dropped),
                          (self.folder / "other.log").read_bytes().count(b"\n"))
         self.assertEqual(messages[-1], "stopped")

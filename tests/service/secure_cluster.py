@@ -84,10 +84,10 @@ class Authority:
         der = ssl.PEM_cert_to_DER_cert(file.read_text(encoding="ascii"))
         assert der.count(old) == 1 and len(old) == len(new)
         file.write_text(ssl.DER_cert_to_PEM_cert(der.replace(old, new)), encoding="ascii")
-        # openssl lets a CA sign a certificate only if it is self-signed.
-        self.openssl("x509", "-in", file, "-key", path + ".key", "-out", path + ".self")
-        self.openssl("x509", "-in", path + ".self", "-out", file, "-CA", self.authority,
-                     "-CAkey", Path(self.authority).with_suffix(".key"), "-CAcreateserial")
+        self.openssl("x509", "-x509toreq", "-in", file, "-copy_extensions", "copy",
+                     "-key", path + ".key", "-out", path + ".csr")
+        self.openssl("x509", "-req", "-in", path + ".csr", "-copy_extensions", "copy", "-out", file,
+                     "-CA", self.authority, "-CAkey", Path(self.authority).with_suffix(".key"))
         return path
 
     def intermediate(self, name, **options):

@@ -283,24 +283,29 @@ class Rules(MemberWithTls):
         self.assertFalse(self.visit("peer", client).served)
 
     def test_a_command_checks_the_members_name_by_the_same_rules(self):
-        with_nul = pki.root.alter(issue(pki.root, "nul", host="127.0.0.9,DNS:127.0.0.1.x"),
-                                  b"0.1.x", b"0.1\0x")
-        for rule, identity, accepted in (
-                ("address", pki.server, True), ("NUL", with_nul, False),
-                ("last", issue(pki.root, "last", host=None, subject="/CN=a/CN=127.0.0.1"), True),
-                ("first", issue(pki.root, "first", host=None, subject="/CN=127.0.0.1/CN=a"), False)):
+        self.reserve_on_ipv6_localhost(self.port)
+        with_nul = pki.root.alter(issue(pki.root, "nul", host="127.0.0.9,DNS:localhost.x"),
+                                  b"host.x", b"host\0x")
+        first, last = (issue(pki.root, name, host=None, subject=subject) for name, subject in (
+            ("first", "/CN=localhost/CN=guest"), ("last", "/CN=Users/CN=localhost")))
+        for rule, identity, host, accepted in (
+                ("address", pki.server, "127.0.0.1", True),
+                ("name", issue(pki.root, "dns", host="127.0.0.9,DNS:localhost"), "localhost", True),
+                ("address as a name", issue(pki.root, "127.0.0.1", host=None), "127.0.0.1", False),
+                ("NUL", with_nul, "localhost", False), ("first", first, "localhost", False),
+                ("last", last, "localhost", True)):
             with self.subTest(rule):
                 self.install(self.pair(identity))
                 self.start()
                 done = subprocess.run(
                     [RAFTD, "snapshot", "save", self.folder / f"{rule}.backup",
-                     f"--endpoint=https://127.0.0.1:{self.port}", f"--cacert={pki.root.authority}",
+                     f"--endpoint=https://{host}:{self.port}", f"--cacert={pki.root.authority}",
                      f"--cert={pki.good}.crt", f"--key={pki.good}.key"],
                     capture_output=True, encoding="utf-8", timeout=2 * PATIENCE, check=False)
                 self.assertEqual(done.returncode == 0, accepted, done.stderr)
 
     def test_two_cas_from_raftd_certs_can_be_trusted_together(self):
-        made = [certificates(RAFTD, str(self.folder / name)) for name in ("old", "new")]
+        made = [certificates(RAFTD, str(self.folder / name)) for name in ("old-ca", "new-ca")]
         self.install({"trusted.crt": b"".join(read(path("ca.crt")) for path in made)})
         self.start(crl=())
         for path in made:
@@ -337,13 +342,17 @@ class Rules(MemberWithTls):
             self.assertLessEqual(len(re.findall(line, self.member.log())),
                                  1 + (time.monotonic() - began) // 10)
 
+    def reserve_on_ipv6_localhost(self, port):
+        """A connection to localhost may try ::1 first, where it must not find another program."""
+        with contextlib.suppress(OSError):
+            self.enterContext(socket.socket(socket.AF_INET6)).bind(("::1", port))
+
     def start_with_peer(self, host):
         """Returns a listener in the place of a second member."""
         listener = self.enterContext(socket.create_server(("127.0.0.1", 0)))
         listener.settimeout(PATIENCE)
         port = listener.getsockname()[1]
-        with contextlib.suppress(OSError):  # localhost may also be ::1, so reserve that port too
-            self.enterContext(socket.socket(socket.AF_INET6)).bind(("::1", port))
+        self.reserve_on_ipv6_localhost(port)
         self.start(f"--initial-cluster=a=https://127.0.0.1:{self.peer_port},"
                    f"b=https://{host}:{port}")
         return listener

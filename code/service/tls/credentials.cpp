@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "net/address.h"
 #include "service/tls/caller_rules.h"
 #include "service/tls/certificate_names.h"
 
@@ -57,11 +58,11 @@ bool has_dns_names(X509& certificate) {
   return found;
 }
 
-// The rule of gRPC's own verifier, which however takes the first common name, and ends a name at
-// its first NUL.
+// gRPC's own verifier has the same fallback to the common name, but takes the first one.
 bool names_server(X509& certificate, const std::string& host) {
-  return is_valid_for(certificate, host) ||
-         (!has_dns_names(certificate) && is_named({common_name_of(certificate)}, host));
+  if (is_valid_for(certificate, host)) return true;
+  return !net::is_ip_address(host) && !has_dns_names(certificate) &&
+         is_named({common_name_of(certificate)}, host);
 }
 
 // Looks at a certificate whose signature is right.
