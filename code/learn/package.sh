@@ -1,22 +1,40 @@
 # shellcheck shell=bash
-# ./learn package. code/packaging/ defines the packages.
+# ./learn package. code/packaging/ defines the Debian packages and the archives.
 
-do_package() { # do_package [programs] [library] [book]
-  local name file
-  (($# > 0)) || set -- programs library book
+do_package() { # do_package [NAME...]
+  local name file debian=(programs library book) archives=(linux-x86_64 linux-arm64 macos-arm64)
+  local chosen_debian=() chosen_archives=()
   for name; do
     case $name in
-      programs | library | book) ;;
+      programs | library | book) chosen_debian+=("$name") ;;
+      linux-x86_64 | linux-arm64 | macos-arm64) chosen_archives+=("$name") ;;
+      archives) chosen_archives+=("${archives[@]}") ;;
       *)
-        usage_error \
-          "./learn package $name: unknown package. Choose from programs, library and book."
+        usage_error "./learn package $name: unknown package." \
+          "Debian packages: ${debian[*]}" "Archives: ${archives[*]}, or archives for all"
         ;;
     esac
   done
-  for name; do make_debian_package "$name"; done
+  if (($# == 0)); then # everything that this system can make
+    prefer_environment_for "${BUILD_PACKAGES[@]}" "${BOOK_PACKAGES[@]}" "${PLAYGROUND_PACKAGES[@]}"
+    if can_make_debian_packages; then
+      chosen_debian=("${debian[@]}")
+    else
+      say "Omitting the Debian packages, which need Debian's own tools and libraries."
+    fi
+    if ((${#chosen_debian[@]} == 0)) || code/packaging/find_zig.sh --check >/dev/null; then
+      chosen_archives=("${archives[@]}")
+    else
+      say "Omitting the archives, which need zig."
+    fi
+  fi
+  for name in "${chosen_debian[@]}"; do make_debian_package "$name"; done
+  ((${#chosen_archives[@]} == 0)) || make_archives "${chosen_archives[@]}"
   say "The packages are in $(user_path build/packages):"
-  for file in build/packages/*.deb; do say "  ${file##*/}"; done
+  for file in build/packages/*.{deb,tar.gz}; do [[ ! -e $file ]] || say "  ${file##*/}"; done
 }
+
+can_make_debian_packages() { ! is_macos && has dpkg && ! uses_environment; }
 
 make_debian_package() { # make_debian_package programs|library|book
   local remedy="To install the programs here, use cmake --install (docs/operations/install.md)."
@@ -33,4 +51,43 @@ make_debian_package() { # make_debian_package programs|library|book
   lock_checkout
   required_phase "packaging the $1" "package-$1" cpack --config "build/code/packaging/$1.cmake"
   unlock_checkout
+}
+
+make_archives() { # make_archives SYSTEM...
+  local system zig
+  # A download must have the live figures and the editor, so their packages are not optional.
+  require_packages "${BUILD_PACKAGES[@]}" "${BOOK_PACKAGES[@]}" "${PLAYGROUND_PACKAGES[@]}" \
+    "${EDITOR_PACKAGES[@]}"
+  require_python
+  set_up_editor
+  lock_checkout
+  zig=$(code/packaging/find_zig.sh --check) || exit "$FAILURE_CODE"
+  if [[ -z $zig ]]; then
+    required_phase "installing zig from conda-forge" zig-install code/packaging/find_zig.sh
+    zig=$(code/packaging/find_zig.sh)
+  fi
+  build_targets "building the book" book book
+  for system; do
+    required_phase "building raft for $system" "build-$system" cross_compile "$system" "$zig"
+    required_phase "packaging raft for $system" "package-$system" \
+      "$PYTHON" -B code/packaging/archive.py --system "$system" --build "build/archives/$system" \
+      --book build/book/html --output build/packages
+  done
+  unlock_checkout
+}
+
+cross_compile() { # cross_compile SYSTEM ZIG: builds build/archives/SYSTEM/bin/raft
+  local directory=build/archives/$1 target
+  case $1 in
+    linux-x86_64) target=x86_64-linux-musl ;;
+    linux-arm64) target=aarch64-linux-musl ;;
+    macos-arm64) target=aarch64-macos ;;
+  esac
+  is_reusable "$directory" || forget_build "$directory"
+  mkdir -p "$directory" && toolchain_id >"$directory/toolchain.txt" || return
+  # CMake would add these options, which are meant for this machine.
+  env -u CXXFLAGS -u LDFLAGS cmake -S . -B "$directory" -G Ninja -DCMAKE_BUILD_TYPE=Release \
+    --toolchain "$CHECKOUT/code/packaging/zig.cmake" -DZIG="$2" -DZIG_TARGET="$target" \
+    -DBUILD_TESTING=OFF -DRAFT_PLAYGROUND=OFF -DRAFT_SERVICE=OFF -DRAFT_READLINE=OFF &&
+    cmake --build "$directory" --target raft-program
 }

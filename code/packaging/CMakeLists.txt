@@ -7,6 +7,10 @@ find_program(RAFT_PACKAGING_PYTHON python3)
 configure_file(install.cmake.in install.cmake @ONLY)
 install(SCRIPT ${CMAKE_CURRENT_BINARY_DIR}/install.cmake COMPONENT program)
 
+# archive.py installs this component, which has no other program and no manual pages.
+install(TARGETS raft-program RUNTIME COMPONENT archive EXCLUDE_FROM_ALL)
+install(SCRIPT ${CMAKE_CURRENT_BINARY_DIR}/install.cmake COMPONENT archive EXCLUDE_FROM_ALL)
+
 # `cpack --config build/code/packaging/NAME.cmake` packs what is already built into build/packages/.
 # Each package has a file of its own, so that one can be made without building the others.
 foreach(PACKAGE_KIND programs library book)

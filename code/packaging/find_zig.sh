@@ -3,13 +3,16 @@
 # on PATH. Without either, it installs conda-forge's zig into build/tools/zig (about 600 MB).
 #
 #   code/packaging/find_zig.sh          print the path
-#   code/packaging/find_zig.sh --check  only report whether that is possible
+#   code/packaging/find_zig.sh --check  install nothing, and print nothing if zig would be installed
 #
 # Exit status: 0 done, 1 failed, 77 neither zig nor a program that can install it.
 set -euo pipefail
 
 version=0.15
-prefix=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)/build/tools/zig
+CHECKOUT=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+prefix=$CHECKOUT/build/tools/zig
+# shellcheck source=../learn/conda.sh
+source "$CHECKOUT/code/learn/conda.sh"
 
 found() {
   if [[ $1 == /* ]]; then echo "$1"; else echo "$PWD/$1"; fi
@@ -24,13 +27,11 @@ fi
 if zig=$(command -v zig) && [[ $("$zig" version) == "$version".* ]]; then found "$zig"; fi
 [[ ! -e $prefix/complete ]] || found "$prefix/bin/zig"
 
-installer=$(command -v micromamba || command -v mamba || command -v conda) || {
+find_conda >/dev/null || {
   echo "Cross-compiling needs zig $version. Put it on PATH, or install micromamba to get it." >&2
   exit 77
 }
 [[ ${1:-} != --check ]] || exit 0
-rm -rf "$prefix"
-"$installer" create --yes --prefix "$prefix" --override-channels --channel conda-forge \
-  "zig=$version" >&2 || exit 1
+conda_create "$prefix" "zig=$version" >&2 || exit 1
 touch "$prefix/complete"
 found "$prefix/bin/zig"

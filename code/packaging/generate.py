@@ -28,7 +28,8 @@ def main() -> None:
 
     def help_of(words: tuple[str, ...]) -> str:
         # The packager's variables, such as RAFT_PROGRAM_NAME, must not change the text.
-        done = subprocess.run([arguments.bin / words[0], *words[1:], "--help"], check=True,
+        # Neither must the program's path, which it would repeat in its examples.
+        done = subprocess.run([*words, "--help"], executable=arguments.bin / words[0], check=True,
                               stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, encoding="utf-8",
                               env={name: value for name, value in os.environ.items()
                                    if name in ("PATH", "HOME", "LD_LIBRARY_PATH")})

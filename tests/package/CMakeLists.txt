@@ -55,3 +55,17 @@ set_tests_properties(package.installed PROPERTIES FIXTURES_REQUIRED unpacked-pac
   ENVIRONMENT RAFT_PREFIX=${UNPACKED}/usr)
 # Both write the library's headers to the same directory in the build tree.
 set_tests_properties(package.install package.deb PROPERTIES RESOURCE_LOCK package-headers)
+
+# An archive of the native build. tests/portability/archive.sh tests the cross-compiled ones.
+set(missing "")
+if(NOT ESBUILD)
+  set(missing "the HTML player cannot be built")
+endif()
+foreach(name archive unpacked)
+  add_test_unless("${missing}" package.${name}
+    ${PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py -v)
+  set_tests_properties(package.${name} PROPERTIES ENVIRONMENT
+    "RAFT_BUILD=${PROJECT_BINARY_DIR};RAFT_ARCHIVE=${CMAKE_CURRENT_BINARY_DIR}/archive.tar.gz")
+endforeach()
+set_tests_properties(package.archive PROPERTIES FIXTURES_SETUP archive)
+set_tests_properties(package.unpacked PROPERTIES FIXTURES_REQUIRED archive)
