@@ -367,7 +367,9 @@ std::optional<Trace> three_processes(Telling& tell) {
     tell.say(fmt::format(
         "This section is skipped, because it needs the server program, raftd, which runs only on "
         "Linux. {}",
-        data_directory() ? "Install it beside raft." : "Run './learn serve' to build it."));
+        data_directory() ? "Install the book's Debian package, or build raftd from the repository "
+                           "and put it beside raft."
+                         : "Run './learn serve' to build it."));
     return std::nullopt;
   }
   tell.say(

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <cstdlib>
 #include <string>
 #include <vector>
 
@@ -13,6 +14,7 @@
 #include "cli/console/as_typed.h"
 #include "cli/console/program_errors.h"
 #include "cli/console/refuse.h"
+#include "cli/console/shell_word.h"
 #include "cli/files/installation.h"
 #include "cli/files/whole_file.h"
 #include "cli/processes/tutor_process.h"
@@ -147,8 +149,15 @@ int explain(const CLI::App& app, const CLI::ParseError& error) {
   return refuse(fmt::format("{}\nRun '{} --help' for usage.", message, called(app)));
 }
 
+// An unpacked archive is usually not on PATH, so suggested commands repeat the path that was typed.
+void remember_typed_name(const std::string& name) {
+  if (!data_directory() || !name.contains('/')) return;
+  ::setenv("RAFT_PROGRAM_NAME", shell_word(name).c_str(), /*overwrite=*/0);
+}
+
 int run_program(int argc, char** argv) {
   const std::vector<std::string> arguments(argv + std::min(argc, 1), argv + argc);
+  if (argc > 0) remember_typed_name(argv[0]);
   if (is_tutor_command(arguments)) return run_tutor(arguments);
   CLI::App app(about, "raft");
   std::string colour = "auto";

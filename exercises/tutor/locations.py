@@ -11,6 +11,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 INSTALLED = "RAFT_INSTALLED" in os.environ    # set by code/cli/processes/tutor_process.cpp
+PROGRAM_NAME = os.environ.get("RAFT_PROGRAM_NAME") or "raft"    # as the reader typed it
 HOME = Path(os.path.expanduser("~"))
 MY = (Path(os.path.abspath(os.path.expanduser(
     os.environ.get("RAFT_EXERCISES_DIR") or "~/raft-exercises"))) if INSTALLED else ROOT / "my")
@@ -34,7 +35,7 @@ def installed_form(found: re.Match[str]) -> str:
     name = found[0].rstrip(".")
     end = found[0][len(name):]
     if name == "./learn":
-        return "raft" + end
+        return PROGRAM_NAME + end
     if name.startswith("my/"):
         return for_shell(MY / name.removeprefix("my/")) + end
     return for_shell(ROOT / name) + end if (ROOT / name).exists() else found[0]

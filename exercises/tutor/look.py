@@ -82,7 +82,7 @@ def paragraph_text(paragraph):
 
 
 UNBROKEN = "\N{NO-BREAK SPACE}"
-COMMAND = re.compile(r"`[^`]+`|'(?:\./learn|raft) [^']+'")
+COMMAND = re.compile(r"`[^`]+`|'(?:\./learn|(?:[\w./-]*/)?raft) [^']+'")
 
 
 def prepared(text):
