@@ -1,7 +1,5 @@
 # The book: `cmake --build --preset release --target book` makes build/book/html.
-# Debian's Sphinx is wanted, even where another Python comes first on the PATH.
-find_program(SPHINX sphinx-build PATHS /usr/bin NO_DEFAULT_PATH)
-find_program(SPHINX sphinx-build)
+find_program(SPHINX sphinx-build HINTS /usr/bin) # the one that belongs to PYTHON
 find_program(DOXYGEN doxygen)
 if(NOT SPHINX OR NOT DOXYGEN)
   message(STATUS "No book: Sphinx or Doxygen is missing (./learn doctor says how to get them)")

@@ -1,4 +1,4 @@
-"""Doxygen 1.9.4's XML, made into what Breathe 4.34 shows well.
+"""Doxygen's XML, made into what Breathe shows well.
 
 Breathe would declare a namespace anew for each header that opens it, so headers do not say that
 they do; the functions, aliases and enumerations of a namespace then stand where they are declared,
@@ -40,6 +40,8 @@ def leave_out(definition):
     for kind in ("innernamespace", "derivedcompoundref"):
         for element in definition.findall(kind):
             definition.remove(element)
+    for element in definition.findall("innerclass[@prot='private']"):
+        definition.remove(element)
 
 
 def join_digits(definition):
@@ -56,6 +58,20 @@ def join_quotations(definition):
         paragraph.text = (paragraph.text or "").replace("\n", " ")
         for element in paragraph:
             element.tail = (element.tail or "").replace("\n", " ")
+
+
+def repair_function_pointers(definition: ElementTree.Element) -> None:
+    """Breathe puts a name between the type and the arguments. Doxygen 1.9 leaves room for it, as in
+    `void(*` and `)(int)`, but Doxygen 1.18 writes `void(*)` and `(int)`."""
+    for member in definition.iterfind("sectiondef/memberdef[@kind='variable']"):
+        declared, arguments = member.find("type"), member.find("argsstring")
+        if declared is None or arguments is None:
+            continue
+        last, field = (declared[-1], "tail") if len(declared) else (declared, "text")
+        text = getattr(last, field) or ""
+        if text.endswith("(*)"):
+            setattr(last, field, text.removesuffix(")"))
+            arguments.text = ")" + (arguments.text or "")
 
 
 def give_to_headers(namespace, headers):
@@ -85,3 +101,4 @@ def repair(trees):
         leave_out(definition)
         join_digits(definition)
         join_quotations(definition)
+        repair_function_pointers(definition)

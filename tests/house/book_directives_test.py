@@ -522,6 +522,21 @@ class DoxygenRepair(unittest.TestCase):
         self.assertEqual(len(tree.findall(".//sectiondef")), 1)
         self.assertIsNone(tree.find(".//derivedcompoundref"))
 
+    def test_private_nested_classes_are_left_out(self):
+        tree = self.definition("file", '<innerclass prot="public">raft::Log</innerclass>'
+                               '<innerclass prot="private">raft::Log::Part</innerclass>')
+        doxygen_repair.repair([tree])
+        self.assertEqual([found.text for found in tree.iter("innerclass")], ["raft::Log"])
+
+    def test_a_function_pointer_has_room_for_its_name(self):
+        for declared, arguments in (("Log(*", ")(int)"), ("Log(*)", "(int)"),
+                                    ("<ref>Log</ref>(*)", "(int)")):
+            member = self.member("make", "variable", arguments).replace(">int<", f">{declared}<")
+            tree = self.definition("struct", f"<sectiondef>{member}</sectiondef>")
+            doxygen_repair.repair([tree])
+            self.assertEqual("".join(tree.find(".//type").itertext()), "Log(*")
+            self.assertEqual(tree.findtext(".//argsstring"), ")(int)")
+
     def test_digits_in_groups_stay_whole(self):
         tree = self.definition("struct", "<defval>100 '000</defval><para>it's 1 '2</para>")
         doxygen_repair.repair([tree])

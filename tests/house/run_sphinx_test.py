@@ -2,12 +2,14 @@
 
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
 from pathlib import Path
 
 SCRIPT = Path(__file__).resolve().parents[2] / "docs/run-sphinx.sh"
-SPHINX = shutil.which("sphinx-build", path="/usr/bin") or shutil.which("sphinx-build")
+SPHINX = (shutil.which("sphinx-build", path=Path(sys.executable).parent)
+          or shutil.which("sphinx-build"))
 
 
 @unittest.skipUnless(SPHINX, "Sphinx is not installed")
