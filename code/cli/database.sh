@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # ./learn database: builds a chapter's plain database, starts three servers, and kills the leader.
 # `learn` checks the one argument, a chapter from 6 to 10, and runs this in the top directory.
+# It must work with bash 3.2 and the BSD tools of macOS.
 set -euo pipefail
 
 chapter=$1
@@ -50,12 +51,24 @@ run() { # run COMMAND_LINE: shows it, runs it, and sets `response` to its output
 }
 
 # Reads the kernel's socket table, because connecting to a port could disturb its owner.
-ports_are_free() { # ports_are_free FIRST: whether that port and the next eight are unused
+used_ports() { # a connection in TIME_WAIT doesn't block us
   local address state
-  while read -r _ address _ state _; do
-    [[ $address == *:* && $state != 06 ]] || continue # 06 is TIME_WAIT, which doesn't block us
-    ((16#${address#*:} < $1 || 16#${address#*:} > $1 + 8)) || return 1
-  done < <(cat /proc/net/tcp /proc/net/tcp6 2>/dev/null)
+  if [[ $(uname -s) == Darwin ]]; then
+    netstat -an -p tcp | while read -r _ _ _ address _ state; do
+      [[ $address != *.[0-9]* || $state == TIME_WAIT ]] || echo "${address##*.}"
+    done
+  else
+    cat /proc/net/tcp /proc/net/tcp6 | while read -r _ address _ state _; do
+      [[ $address != *:* || $state == 06 ]] || echo $((16#${address#*:}))
+    done
+  fi
+} 2>/dev/null
+
+ports_are_free() { # ports_are_free FIRST: whether that port and the next eight are unused
+  local port
+  while read -r port; do
+    [[ $port == *[!0-9]* ]] || ((port < $1 || port > $1 + 8)) || return 1
+  done <<<"$(used_ports)"
 }
 
 choose_ports() {
@@ -148,7 +161,7 @@ trap 'interrupted 130' INT
 trap 'interrupted 131' QUIT
 trap 'interrupted 143' TERM
 
-directory=$(mktemp -d 2>/dev/null) ||
+directory=$(mktemp -d "${TMPDIR:-/tmp}/raft-database.XXXXXX" 2>/dev/null) ||
   fail "Cannot create a directory in ${TMPDIR:-/tmp}. Set TMPDIR to a writable directory."
 [[ $directory == /* ]] || directory=$PWD/$directory
 ln -s "$PWD/code" "$directory/code"

@@ -71,7 +71,15 @@ struct PosixDisk : Disk {
     check(std::fflush(file) == 0, "write");
   }
 
-  void sync() override { check(fsync(fileno(file)) == 0, "sync"); }
+  static bool make_durable(int descriptor) {
+#ifdef __APPLE__
+    return fcntl(descriptor, F_FULLFSYNC) == 0;  // fsync would leave the data in the drive's cache
+#else
+    return fsync(descriptor) == 0;
+#endif
+  }
+
+  void sync() override { check(make_durable(fileno(file)), "sync"); }
 
   void rename(const std::string& name) override {
     const std::string old_path = path;
@@ -79,7 +87,7 @@ struct PosixDisk : Disk {
     check(std::rename(old_path.c_str(), path.c_str()) == 0, "replace");
   }
 
-  void sync_directory() override { check(fsync(directory) == 0, "sync the directory of"); }
+  void sync_directory() override { check(make_durable(directory), "sync the directory of"); }
 
   // Keeps other servers away from a file until this process ends, even by a crash. The lock is on
   // a second file, because replace_file would leave it behind on the old one.
