@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <future>
 #include <map>
 #include <mutex>
 #include <thread>
@@ -65,9 +66,10 @@ CampaignResult run_campaign(const CampaignPlan& plan, const CampaignWatch& watch
   ensure(plan.node != nullptr, "a campaign with a node");
   Runs runs(plan, watch);
   {
-    std::vector<std::jthread> threads;
+    // Each future joins its thread when it is destroyed. Xcode 16 has no std::jthread.
+    std::vector<std::future<void>> threads;
     for (unsigned i = 1; i < std::max(plan.jobs, 1u); ++i) {
-      threads.emplace_back([&runs] { runs.work(); });
+      threads.push_back(std::async(std::launch::async, [&runs]() noexcept { runs.work(); }));
     }
     runs.work();
   }

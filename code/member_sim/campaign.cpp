@@ -1,9 +1,9 @@
 #include "member_sim/campaign.h"
 
 #include <atomic>
+#include <future>
 #include <map>
 #include <mutex>
-#include <thread>
 #include <utility>
 #include <vector>
 
@@ -39,8 +39,11 @@ CampaignResult run_campaign(const CampaignOptions& options) {
     }
   };
   {
-    std::vector<std::jthread> threads;
-    for (unsigned i = 1; i < options.threads; ++i) threads.emplace_back(work);
+    // Each future joins its thread when it is destroyed. Xcode 16 has no std::jthread.
+    std::vector<std::future<void>> threads;
+    for (unsigned i = 1; i < options.threads; ++i) {
+      threads.push_back(std::async(std::launch::async, [&work]() noexcept { work(); }));
+    }
     work();
   }
   return result;

@@ -234,7 +234,8 @@ class DatabaseDriver final : public Driver {
   bool finish_disk_operations(VirtualTime now, Random& random) {
     while (!disk_.queued().empty()) {
       if (model_.stands_still()) return false;
-      const storage::DiskWork& next = disk_.queued().front().work;
+      const std::span<const storage::DiskOperation> queued = disk_.queued();
+      const storage::DiskWork& next = queued.front().work;
       const bool syncs = std::holds_alternative<storage::Sync>(next) ||
                          std::holds_alternative<storage::SyncDirectory>(next);
       if (syncs && !model_.lies && !disk_due_) {
