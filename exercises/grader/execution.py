@@ -14,23 +14,25 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from heard import Heard
-from processes import (die_with_parent, kill_descendants, seconds_waiting_for_cpu,
+from processes import (die_with_parent, kill_descendants, process_group, seconds_waiting_for_cpu,
                        usage_of_descendants)
 from program import Done
 from results import Status
+from system import CAN_LIMIT_ADDRESS_SPACE, limit_address_space, peak_resident_bytes
 
 MB = 1 << 20
 POLL_SECONDS = 0.05
 USAGE_POLL_SECONDS = 0.25
 # Other variables are dropped: GTEST_FILTER would change grades, and a token could reach a report.
-INHERITED = ("PATH", "LD_LIBRARY_PATH", "LIBRARY_PATH", "CPATH", "CPLUS_INCLUDE_PATH")
+INHERITED = ("PATH", "LD_LIBRARY_PATH", "LIBRARY_PATH", "CPATH", "CPLUS_INCLUDE_PATH",
+             "DEVELOPER_DIR", "SDKROOT")
 
 
 @dataclass(frozen=True)
 class Limits:
     cpu_seconds: int
     wall_seconds: int  # not counting the time that the program waits for a free core
-    memory: int  # bytes of address space
+    memory: int  # bytes of address space, or resident bytes where the system cannot limit that
     output: int  # bytes
     file_size: int  # bytes
     kept_output: int = 1 << 15  # bytes, from the start and again from the end
@@ -89,7 +91,8 @@ class Execution:
             return Status.TIMEOUT, f"exceeded the limit of {limits.cpu_seconds} s of CPU time"
         if self.done.code == -signal.SIGXFSZ:
             return Status.FILE_LIMIT, f"wrote a file larger than {limits.file_size // MB} MB"
-        if reported_out_of_memory or self.peak_memory > 0.8 * limits.memory:
+        if (self.stopped_by == Status.MEMORY_LIMIT or reported_out_of_memory
+                or self.peak_memory > 0.8 * limits.memory):
             return Status.MEMORY_LIMIT, f"exceeded the memory limit of {limits.memory // MB} MB"
         return None
 
@@ -100,7 +103,7 @@ def prepare_child(limits: Limits) -> None:
     seconds = limits.cpu_seconds + (10 if limits.in_total else 0)
     resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds + 1))
     if limits.limits_address_space:
-        resource.setrlimit(resource.RLIMIT_AS, (limits.memory, limits.memory))
+        limit_address_space(limits.memory)
     resource.setrlimit(resource.RLIMIT_FSIZE, (limits.file_size, limits.file_size))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
 
@@ -116,23 +119,45 @@ def read_available(pipe: int, output: Output, timeout: float) -> bool:
     return bool(chunk)
 
 
-def supervise(pid: int, pipe: int, output: Output, limits: Limits) -> Status | None:
+class Child:
+    """A child process. Unlike Popen.wait(), reaping it keeps its resource usage."""
+
+    def __init__(self, pid: int) -> None:
+        self.pid = pid
+        self.ended: tuple[int, resource.struct_rusage] | None = None  # with its wait status
+
+    def is_running(self) -> bool:
+        pid, wait_status, usage = os.wait4(self.pid, os.WNOHANG)
+        if pid:
+            self.ended = wait_status, usage
+        return not pid
+
+    def stop(self) -> tuple[int, resource.struct_rusage]:
+        """Kills it unless it has ended. Returns its wait status and resource usage."""
+        if not self.ended:
+            os.kill(self.pid, signal.SIGKILL)
+            self.ended = os.wait4(self.pid, 0)[1:]
+        return self.ended
+
+
+def supervise(child: Child, pipe: int, output: Output, limits: Limits) -> Status | None:
     """Collects output until the program exits or exceeds a limit that the kernel cannot check."""
     deadline = time.monotonic() + limits.wall_seconds
     next_usage_poll = 0.0
-    while not os.waitid(os.P_PID, pid, os.WEXITED | os.WNOHANG | os.WNOWAIT):
+    polls_usage = limits.in_total or (limits.limits_address_space and not CAN_LIMIT_ADDRESS_SPACE)
+    while child.is_running():
         read_available(pipe, output, POLL_SECONDS)
         if output.size > limits.output:
             return Status.OUTPUT_LIMIT
-        if limits.in_total and time.monotonic() > next_usage_poll:
+        if polls_usage and time.monotonic() > next_usage_poll:
             next_usage_poll = time.monotonic() + USAGE_POLL_SECONDS
             cpu_seconds, memory = usage_of_descendants()
-            if cpu_seconds > limits.cpu_seconds:
+            if limits.in_total and cpu_seconds > limits.cpu_seconds:
                 return Status.TIMEOUT
             if memory > limits.memory:
                 return Status.MEMORY_LIMIT
         overtime = time.monotonic() - deadline
-        if overtime > 0 and overtime > seconds_waiting_for_cpu(pid):
+        if overtime > 0 and overtime > seconds_waiting_for_cpu(child.pid):
             return Status.WALL_TIMEOUT
     return None
 
@@ -141,25 +166,24 @@ def execute(command: Sequence[str | Path], limits: Limits, scratch: Path, *,
             cwd: Path | None = None, variables: Mapping[str, str] | None = None) -> Execution:
     """Runs the command with its temporary files in `scratch`. Raises OSError if it cannot start."""
     output = Output(limits.kept_output)
-    with tempfile.TemporaryFile(dir=scratch) as report:
+    with tempfile.TemporaryFile(dir=scratch) as report, process_group() as group:
         environment = {name: os.environ[name] for name in INHERITED if name in os.environ}
         environment.update(variables or {}, TMPDIR=str(scratch), HOME=str(scratch),
                            EXERCISE_REPORT=str(report.fileno()))
         process = subprocess.Popen(
             command, cwd=cwd or scratch, env=environment, stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, pass_fds=[report.fileno()],
-            process_group=0, preexec_fn=functools.partial(prepare_child, limits))
+            process_group=group, preexec_fn=functools.partial(prepare_child, limits))
         assert process.stdout
         with process.stdout as pipe:
-            stopped_by = supervise(process.pid, pipe.fileno(), output, limits)
-            if stopped_by:
-                os.kill(process.pid, signal.SIGKILL)
-            _, wait_status, usage = os.wait4(process.pid, 0)
+            child = Child(process.pid)
+            stopped_by = supervise(child, pipe.fileno(), output, limits)
+            wait_status, usage = child.stop()
             process.returncode = os.waitstatus_to_exitcode(wait_status)
             left_processes = kill_descendants()
             while read_available(pipe.fileno(), output, 0):
                 pass
         report.seek(0)
         done = Done(process.returncode, output.for_tutor(), report.read().decode(errors="replace"))
-    return Execution(done, limits, usage.ru_utime + usage.ru_stime, usage.ru_maxrss * 1024,
+    return Execution(done, limits, usage.ru_utime + usage.ru_stime, peak_resident_bytes(usage),
                      output.size, stopped_by, left_processes)

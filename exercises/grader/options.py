@@ -20,6 +20,7 @@ from locations import MY
 from own_command import Command
 from program import LIMITS, OURS
 from reports import FORMATS, Report, is_report
+from system import usable_cores
 
 WARNING = """\
 This is not a sandbox. Students' code runs with your permissions, so it can
@@ -66,8 +67,8 @@ Limits for each exercise or level:
   --wall-time-limit SECONDS
                           Wall-clock time, for programs that block (default: 10
                           times the CPU time limit, and at least 120)
-  --memory-limit MB       Address space, or resident memory outside C++
-                          (default: {DEFAULTS.memory // MB}; minimum: 256)
+  --memory-limit MB       Address space, or resident memory outside C++ and on
+                          macOS (default: {DEFAULTS.memory // MB}; minimum: 256)
   --output-limit MB       Output of a student's program (default: {DEFAULTS.output // MB})
   --compile-time-limit SECONDS
                           CPU time of the C++ compiler (default: {DEFAULTS.compile_time})
@@ -224,7 +225,7 @@ def parse(arguments: Sequence[str]) -> Options:
     parser.add_argument("--build-time-limit", type=whole_number, default=DEFAULTS.build_time)
     parser.add_argument("-o", "--output", action="append", default=[], type=Path)
     parser.add_argument("--format", action="append", default=[], choices=FORMATS)
-    parser.add_argument("-j", "--jobs", type=whole_number, default=len(os.sched_getaffinity(0)))
+    parser.add_argument("-j", "--jobs", type=whole_number, default=usable_cores())
     parser.add_argument("--time-limit", type=whole_number)
     parser.add_argument("--fuzzer-time-limit", type=whole_number, default=DEFAULTS.fuzzer_time)
     parser.add_argument("--wall-time-limit", type=whole_number)

@@ -14,7 +14,7 @@ from pathlib import Path
 from exercise import EXERCISES, MY
 from heard import Heard
 from look import working, wrapped
-from program import BUILD, RAFT, SANITIZERS, CannotTell, first_time, make, perform, running
+from program import BUILD, LIMITS, RAFT, SANITIZERS, CannotTell, first_time, make, perform, running
 from verdict import compiler_words, lasting, warnings_in, why_it_ended
 
 HOME = EXERCISES / "own-raft"
@@ -152,7 +152,7 @@ def call(*words, sanitize=False, command=None, **environment):
         command.check_directory()
         return perform([os.path.abspath(RAFT), "own-raft", f"--command={command.text}", *words],
                        seconds=COMMAND_SECONDS, cwd=command.directory, **environment)
-    checks = SANITIZERS if sanitize else {}
+    checks = SANITIZERS if sanitize else {"memory": LIMITS.memory}
     return perform([SANITIZED if sanitize else PROGRAM, *words], seconds=PATIENCE,
                    cwd=os.getcwd(), **checks, **environment)
 

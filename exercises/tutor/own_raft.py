@@ -41,6 +41,7 @@ from locations import INSTALLED, localized
 from look import coloured, page, rule, style, width, wrapped
 from program import END, RAFT, CannotTell, known
 from setting import give_compile_flags
+from system import backtrace_command
 from verdict import prints_told, why_it_ended
 
 DISH = localized("./learn exercise")
@@ -100,7 +101,7 @@ def details(outcome, command):
 
 def raft_with(command):
     """How to run the command without the tutor, which shortens its output."""
-    raft = "raft" if INSTALLED else own_command.shown(RAFT)
+    raft = localized("./learn") if INSTALLED else own_command.shown(RAFT)
     return f"{raft} own-raft --command {shlex.quote(command.from_anywhere())}"
 
 
@@ -117,7 +118,7 @@ def to_see_it(outcome, file, command):
     if outcome.ended:
         return (f"To find the line, run one of these:\n"
                 f"  {DISH} run own-raft {file} --sanitize\n"
-                f"  gdb -batch -ex run -ex backtrace --args {known(PROGRAM)} {file}")
+                "  " + backtrace_command(f"{known(PROGRAM)} {file}"))
     return (f"To replay it on your servers, and then on the library's Raft:\n"
             f"  {DISH} run own-raft {file}\n"
             f"  {localized('./learn')} run {file}\n"

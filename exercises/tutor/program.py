@@ -20,6 +20,7 @@ from exercise import ROOT
 from heard import Heard, hear
 from locations import INSTALLED, MY, for_shell, localized
 from look import folded, is_screen, show_progress
+from system import limit_address_space, watch_memory
 
 BUILD = ROOT / "build"
 RAFT = Path(os.environ.get("RAFT_PROGRAM", BUILD / "bin/raft"))
@@ -62,7 +63,7 @@ class CannotTell(Exception):
 def limit(limits):
     """In the program that is about to begin: what the system lets it have."""
     resource.setrlimit(resource.RLIMIT_CPU, (limits.seconds, limits.seconds + 1))
-    resource.setrlimit(resource.RLIMIT_AS, (limits.memory, limits.memory))
+    limit_address_space(limits.memory)
 
 
 def text_of(file):
@@ -119,16 +120,19 @@ class Running:
 
 def end(process):
     """Ends it, and whatever it has started."""
-    with contextlib.suppress(ProcessLookupError):
+    # macOS reports a group of zombies as a lack of permission.
+    with contextlib.suppress(ProcessLookupError, PermissionError):
         os.killpg(process.pid, signal.SIGKILL)
 
 
 running = Running()
 
 
-def perform(command, limits=None, seconds=SECONDS, cwd=ROOT, **environment):
+def perform(command, limits=None, seconds=SECONDS, cwd=ROOT, memory=resource.RLIM_INFINITY,
+            **environment):
     """Runs the command to its end, or up to its limits. What it prints is one thing; what it
-    reports to the tutor, through a file of its own (exercises/tutor/report.h), is another."""
+    reports to the tutor, through a file of its own (exercises/tutor/report.h), is another.
+    `memory` is the limit in bytes of a program that sets its own limits."""
     with tempfile.TemporaryFile() as report:
         environment = {**os.environ, SAID_AS: localized("./learn"),
                        "EXERCISE_REPORT": str(report.fileno()), **environment}
@@ -144,7 +148,8 @@ def perform(command, limits=None, seconds=SECONDS, cwd=ROOT, **environment):
         deadline = time.monotonic() + seconds
         too_long = threading.Timer(seconds, end, [process])
         too_long.start()
-        with process:
+        memory = limits.memory if limits else memory
+        with process, watch_memory(process.pid, memory, lambda: end(process)):
             try:
                 printed = hear(process.stdout)
             except BaseException:

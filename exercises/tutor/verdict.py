@@ -12,6 +12,7 @@ from locations import localized
 from look import folded, style, wrapped
 from program import (BUILD, END, LIMITS, OURS, RAFT, SANITIZERS, SLOWLY, TOO_SLOW, CannotTell,
                      Verdict, as_told, first_time, known, make, perform, text_of)
+from system import backtrace_command
 
 
 def verdict(exercise, file=None, sanitize=False):
@@ -89,7 +90,7 @@ def why_it_ended(code):
 
 def to_look_closer(program, command, sanitize):
     """What shows where a program has ended."""
-    lines = ["To find the line, run:", f"  gdb -batch -ex run -ex backtrace {known(program)}"]
+    lines = ["To find the line, run:", f"  {backtrace_command(known(program))}"]
     if not sanitize:
         lines.append(f"  {command} --sanitize")
     return style("\n".join(lines), "dim")
@@ -109,6 +110,7 @@ def prints_told(printed, command=""):
 CRASHES = {
     signal.SIGSEGV: "a segmentation fault. Look for an index out of range, an invalid pointer, or "
                     "infinite recursion",
+    signal.SIGBUS: "SIGBUS. Look for an invalid pointer, or infinite recursion",
     signal.SIGFPE: "SIGFPE. Look for a division by zero",
     signal.SIGABRT: "SIGABRT, which means a failed assertion or an uncaught exception",
     signal.SIGILL: "SIGILL. Look for a function that ends without returning a value",
