@@ -27,7 +27,7 @@ void ChangeQueue::poll() {
   });
   if (queue_.empty()) return;
   if (!can_start()) {
-    queue_.front().probe.reset();
+    queue_.front().check.reset();
   } else if (advance(queue_.front())) {
     queue_.pop_front();
   }
@@ -43,13 +43,12 @@ bool ChangeQueue::advance(Queued& queued) {
   const auto plan = queued.request->plan(current);
   if (!plan) return true;
   const ServerSet promoted = plan->next.voters & current.learners;
-  for (const ServerId learner : promoted) {
-    if (!has_caught_up(learner)) return reject(ChangeError::learner_not_ready);
-  }
-  if (!queued.probe) queued.probe = probe_.start();
-  if (!is_healthy(*plan, probe_.responsive(*queued.probe))) {
+  const bool needs_check = plan->needs_all_voters || plan->next.voters != current.voters;
+  if (needs_check && !queued.check) queued.check = start_check();
+  // A new leader knows no match index yet, so nothing is rejected before the probe has expired.
+  if (needs_check && !is_safe(*plan, healthy_servers(*queued.check))) {
     // rule: health-check
-    if (!probe_.expired(*queued.probe)) return false;
+    if (!probe_.expired(queued.check->probe)) return false;
     // rule: health-check
     return reject(promoted.empty() ? ChangeError::unhealthy : ChangeError::learner_not_ready);
   }
@@ -74,13 +73,28 @@ bool ChangeQueue::await_entry(const Queued& started) {
   return true;
 }
 
-bool ChangeQueue::is_healthy(const ChangePlan& plan, ServerSet responsive) const {
+ChangeQueue::HealthCheck ChangeQueue::start_check() {
+  server_.append_no_op();
+  return {.probe = probe_.start(), .no_op = server_.last_index()};
+}
+
+// A server whose disk hangs still responds to pings, and may even lead.
+ServerSet ChangeQueue::healthy_servers(const HealthCheck& check) const {
+  ServerSet healthy;
+  for (const ServerId server : probe_.responsive(check.probe)) {
+    const LogIndex stored =
+        server == server_.slot() ? server_.durable_index() : server_.match_index(server);
+    if (stored >= check.no_op) healthy.add(server);
+  }
+  return healthy;
+}
+
+bool ChangeQueue::is_safe(const ChangePlan& plan, ServerSet healthy) const {
   const Configuration& current = server_.configuration();
   const ServerSet voters = plan.next.voters;
-  if (plan.needs_all_voters) return responsive.contains_all(current.voters);
-  if (voters == current.voters) return true;
+  if (plan.needs_all_voters) return healthy.contains_all(current.voters);
   // The node itself waits for a voter that was not a learner, and abandons the change without it.
-  const ServerSet up = responsive | (voters - current.everyone());
+  const ServerSet up = healthy | (voters - current.everyone());
   return has_quorum(voters, up) && up.contains_all(voters - current.voters);
 }
 

@@ -16,14 +16,14 @@ namespace raft::coordination {
 
 /// Why a valid change is not made.
 enum class ChangeError : std::uint8_t {
-  unhealthy,          ///< too few voters respond
+  unhealthy,          ///< too few voters respond and store entries
   learner_not_ready,  ///< a server that would get a vote is behind, or does not respond
 };
 
 /// A valid change.
 struct ChangePlan {
   Reconfigure next = {};
-  bool needs_all_voters = false;  ///< every current voter must respond, not only a quorum
+  bool needs_all_voters = false;  ///< every current voter must be healthy, not only a quorum
 };
 
 /// A membership change that has reached the leader, and the way to its sender.
@@ -59,16 +59,22 @@ class ChangeQueue {
   bool has_caught_up(ServerId learner) const;
 
  private:
+  struct HealthCheck {
+    PeerProbe::Round probe = {};
+    LogIndex no_op = {};  // the entry that a healthy server stores
+  };
   struct Queued {
     std::unique_ptr<ChangeRequest> request = {};
-    std::optional<PeerProbe::Round> probe = {};
+    std::optional<HealthCheck> check = {};
     std::optional<LogIndex> started_from = {};  // the configuration that the node is replacing
   };
 
   bool can_start() const;
   bool advance(Queued& queued);
   bool await_entry(const Queued& started);
-  bool is_healthy(const ChangePlan& plan, ServerSet responsive) const;
+  HealthCheck start_check();
+  ServerSet healthy_servers(const HealthCheck& check) const;
+  bool is_safe(const ChangePlan& plan, ServerSet healthy) const;
 
   LocalServer& server_;
   PeerProbe& probe_;

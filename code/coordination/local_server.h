@@ -32,6 +32,10 @@ class LocalServer {
   virtual LogIndex commit_index() const = 0;
   /// The follower's match index, or 0 unless this server leads.
   virtual LogIndex match_index(ServerId follower) const = 0;
+  /// The last entry on a leader's own disk. Override it if entries are sent before they are synced.
+  virtual LogIndex durable_index() const { return last_index(); }
+  /// Makes a leader append a no-op. Without it, a disk that hangs in an idle cluster is missed.
+  virtual void append_no_op() {}
 
   /// The latest configuration in the log.
   virtual const Configuration& configuration() const = 0;

@@ -27,6 +27,8 @@ class MemberServer final : public coordination::LocalServer {
   LogIndex last_index() const override { return core_.raft.log().last_index(); }
   LogIndex commit_index() const override { return core_.raft.commit_index(); }
   LogIndex match_index(ServerId peer) const override { return core_.raft.match_index(peer); }
+  LogIndex durable_index() const override { return core_.raft.durable_index(); }
+  void append_no_op() override { core_.raft.append_no_op(); }
 
   const Configuration& configuration() const override { return core_.raft.configuration(); }
   LogIndex configuration_index() const override { return core_.raft.configuration_index(); }

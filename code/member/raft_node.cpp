@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "availability/available_node.h"
+#include "coordination/no_op_on_demand.h"
 #include "member/promotion_timeout.h"
 #include "node/node.h"
 #include "security/guarded_image.h"
@@ -17,7 +18,7 @@ template <class Untraced>
 struct WithObserver;
 template <class... Parts>
 struct WithObserver<Node<Parts...>> {
-  using type = Node<Observer, Parts..., PromotionTimeout>;
+  using type = Node<Observer, Parts..., PromotionTimeout, coordination::NoOpOnDemand>;
 };
 using TracedNode = WithObserver<AvailableNode>::type;
 
@@ -115,6 +116,11 @@ bool RaftNode::reconfigure(const Reconfigure& change) {
   return accepted;
 }
 
+void RaftNode::append_no_op() {
+  dirty_ = true;
+  inner_->server.handle(coordination::AppendNoOp{});
+}
+
 void RaftNode::transfer_leadership(ServerId to) {
   dirty_ = true;
   inner_->server.handle(TransferLeadership{to});
@@ -173,6 +179,7 @@ bool RaftNode::transferring() const { return inner_->node().handover.has_value()
 bool RaftNode::reconfiguring() const { return inner_->node().change.has_value(); }
 const Log& RaftNode::log() const { return inner_->node().log; }
 LogIndex RaftNode::commit_index() const { return inner_->node().commit_index; }
+LogIndex RaftNode::durable_index() const { return inner_->node().written; }
 LogIndex RaftNode::applied_index() const { return inner_->server.executed(); }
 
 LogIndex RaftNode::match_index(ServerId follower) const {

@@ -54,6 +54,8 @@ class RaftNode {
   void disk_completed(const storage::DiskCompletion& completion);
   /// Appends all of the commands to the leader's log, or none of them.
   std::optional<Refusal> propose(std::span<const Command> commands);
+  /// Does nothing unless this node leads.
+  void append_no_op();
   /// Starts a membership change, and returns whether the node accepted it.
   bool reconfigure(const Reconfigure& change);
   /// Does nothing unless this node leads, `to` is another voter and no transfer is in progress.
@@ -76,6 +78,8 @@ class RaftNode {
   bool reconfiguring() const;
   const Log& log() const;
   LogIndex commit_index() const;
+  /// The last entry on this node's own disk, if it leads.
+  LogIndex durable_index() const;
   LogIndex applied_index() const;
   /// The term of the last applied entry. No entry with a lower term will be applied after it.
   Term applied_term() const { return applied_term_; }

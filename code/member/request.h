@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/move_only_function.h"
 #include "core/vocabulary.h"
 #include "member/member_change.h"
 #include "security/guarded_store.h"
@@ -45,7 +46,8 @@ using Credentials = std::variant<Anonymous, SimpleToken, SignedToken, CommonName
 /// Who makes a request, and how long they will wait.
 struct RequestContext {
   Credentials credentials = {};
-  /// Fail at once if no leader is known, instead of waiting for one (etcd's `hasleader`).
+  /// Fail at once if no leader is known, instead of waiting for one (etcd's `hasleader`). It has no
+  /// effect for an election timeout after a restart.
   bool require_leader = false;
   /// The client's own timeout. It can only shorten Settings::request_timeout.
   std::optional<std::chrono::milliseconds> timeout = {};
@@ -90,7 +92,7 @@ struct MemberChangeRequest {
 struct MoveLeaderRequest {
   std::uint64_t target = 0;  ///< a member ID
 };
-/// Adds a watch to an open stream. The stream also reports whether that succeeded.
+/// Adds a watch to an open stream. The stream's sink also learns whether that succeeded.
 struct CreateWatchRequest {
   store::StreamId stream = 0;
   store::WatchCreate watch = {};
@@ -154,6 +156,6 @@ struct Response {
 };
 
 /// Called exactly once, from Member::deliver(). It may call the member, and must not block.
-using Callback = std::move_only_function<void(Response)>;
+using Callback = MoveOnlyFunction<void(Response)>;
 
 }  // namespace raft::member

@@ -95,7 +95,7 @@ RequestId RequestPath::submit(Request request, RequestContext context, Callback 
     to_.pending.fail(added, Error::stopped);
   } else if (const auto error = validate(added.request, core_.settings.max_txn_ops)) {
     to_.pending.fail(added, *error);
-  } else if (added.context.require_leader && !core_.raft.leader()) {
+  } else if (added.context.require_leader && is_leaderless()) {
     to_.pending.fail(added, Error::no_leader);
   } else {
     trace_read(core_.raft.tracer(), added);
@@ -107,12 +107,13 @@ RequestId RequestPath::submit(Request request, RequestContext context, Callback 
 // A request comes back here after each wait, and is authenticated against the state of that time.
 void RequestPath::advance(PendingRequest& request) {
   const Credentials& credentials = request.context.credentials;
-  // An anonymous client may not tie up memory while it waits for an election.
+  // An anonymous client may not tie up memory while it waits for an election. During a replay,
+  // authentication may only seem to be enabled.
   if (std::holds_alternative<Anonymous>(credentials) && core_.users().enabled() &&
-      !core_.raft.leader() && needs_user(request.request)) {
+      !core_.raft.leader() && !is_replaying() && needs_user(request.request)) {
     return to_.pending.fail(request, Error::user_empty);
   }
-  if (!request.caught_up && must_catch_up(request.request)) return catch_up(request);
+  if (!request.caught_up && must_catch_up(request)) return catch_up(request);
   auto caller = authenticate(credentials, core_.users(), core_.now.unix_seconds);
   if (!caller) return fail(request, caller.error());
   request.caller = *std::move(caller);
@@ -122,10 +123,22 @@ void RequestPath::advance(PendingRequest& request) {
   std::visit([&](auto& typed) { serve(request, typed); }, request.request);
 }
 
-bool RequestPath::must_catch_up(const Request& request) const {
-  // A restart takes the state back to the last snapshot, and a new member starts with no users.
-  // Serving such a state would let revisions and permissions go backwards.
-  const bool replaying = starts_behind_ && !to_.barrier.passed_once();
+// A restart takes the state back to the last snapshot, and a new member starts with no users.
+// Serving such a state would let revisions, permissions and the store's size go backwards.
+bool RequestPath::is_replaying() const { return starts_behind_ && !to_.barrier.passed_once(); }
+
+// Clients give up after `no_leader`, so a member that has just started first looks for the leader.
+bool RequestPath::is_leaderless() const {
+  const bool starting =
+      is_replaying() && core_.ticks < core_.settings.raft.timing.election_timeout_max;
+  return !core_.raft.leader() && !starting;
+}
+
+bool RequestPath::must_catch_up(const PendingRequest& pending) const {
+  const Request& request = pending.request;
+  const bool replaying = is_replaying();
+  // The leader's own decisions cannot wait, because they depend on their position in the log.
+  if (pending.context.leader_term) return false;
   // The status and the member list wait only for permissions. Operators need them without a quorum.
   if (replaying && starts_with_stale_users_ && needs_user(request) &&
       (std::holds_alternative<InspectRequest>(request) ||
@@ -133,6 +146,7 @@ bool RequestPath::must_catch_up(const Request& request) const {
     return true;
   }
   return std::visit(Cases{[&](const ReadRequest& read) { return !read.serializable || replaying; },
+                          [&](const WriteRequest&) { return replaying; },
                           [&](const LoginRequest&) { return replaying; },
                           [&](const KeepAliveRequest&) { return replaying; },
                           [&](const MoveLeaderRequest&) { return replaying; },

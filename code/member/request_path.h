@@ -53,7 +53,9 @@ class RequestPath {
   using Outcome = std::expected<Result, store::Error>;
 
   void advance(PendingRequest& request);
-  bool must_catch_up(const Request& request) const;
+  bool is_replaying() const;
+  bool is_leaderless() const;
+  bool must_catch_up(const PendingRequest& pending) const;
   void catch_up(PendingRequest& request);
   void fail(PendingRequest& request, store::Error error);
   bool denied(PendingRequest& request, const InspectRequest& privilege);

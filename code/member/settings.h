@@ -12,6 +12,7 @@
 #include "node/setup.h"
 #include "storage/write_ahead_log.h"
 #include "store/read_cost.h"
+#include "store/watches.h"
 
 namespace raft::member {
 
@@ -62,6 +63,12 @@ struct Settings {
   AutoCompaction auto_compaction = {};
   /// Applies to the transactions of this member's clients, and never to log entries.
   std::size_t max_txn_ops = 128;
+  /// Above this size, further revisions wait for a watch stream's next batch of responses.
+  std::size_t max_watch_batch_bytes = 1 << 20;
+  store::WatchBufferLimits watch_buffers = {};
+  /// How many leases the leader revokes per heartbeat. It checkpoints ten times as many.
+  std::size_t max_leases_per_poll = 1000;
+  unsigned max_slots = ServerId::highest;  ///< limits the number of members
 };
 
 /// The readings of the driver's clocks.

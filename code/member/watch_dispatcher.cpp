@@ -43,7 +43,11 @@ void WatchDispatcher::create(store::StreamId id, store::WatchCreate watch,
 }
 
 void WatchDispatcher::reject(store::StreamId id, store::Error error) {
-  if (!streams_.contains(id)) return;
+  const auto stream = streams_.find(id);
+  if (stream == streams_.end()) return;
+  const std::shared_ptr<WatchSink> sink = stream->second.sink;
+  const bool temporary = store::describe(error).code == store::StatusCode::unavailable;
+  if (temporary && sink->on_unavailable) return sink->on_unavailable(error);
   watches_.refuse(id, cancel_reason(error), core_.store());
   wake(id);
 }

@@ -24,7 +24,7 @@ class WatchDispatcher {
   store::StreamId open(WatchSink sink);
   /// Creates the watch, or tells the stream that the caller may not read its keys.
   void create(store::StreamId id, store::WatchCreate watch, const security::Caller& caller);
-  /// Tells the stream that a watch could not be created.
+  /// Tells the stream that a watch could not be created. It may call the sink.
   void reject(store::StreamId id, store::Error error);
   void cancel(store::StreamId id, store::WatchId watch);
   void request_progress(store::StreamId id);

@@ -10,7 +10,7 @@
 
 namespace raft::member {
 
-/// Both functions are called from Member::deliver(). They may call the member, and must not block.
+/// These functions are called from Member::deliver(). They may call the member, and must not block.
 struct WatchSink {
   /// Receives the next responses. No more follow until Member::acknowledge_watch(), so a slow
   /// client costs no memory. Each response has its own revision, which replaces the header's.
@@ -18,6 +18,10 @@ struct WatchSink {
   /// If set, it is called once when the member has had no leader for an election timeout. The
   /// client should then try another member (etcd's `hasleader`).
   std::function<void()> on_leader_lost = {};
+  /// A watch could not be created for a temporary reason. End the whole stream with this error, so
+  /// that the client resumes its watches on a new one. If this is not set, the watch is canceled,
+  /// which etcd's clients treat as final.
+  std::function<void(store::Error)> on_unavailable = {};
 };
 
 }  // namespace raft::member

@@ -388,7 +388,7 @@ ReplicaCore::Outputs ReplicaCore::proceed() {
 bool ReplicaCore::busy() const { return !impl_->stopped_ && impl_->server_.begins_snapshot(); }
 
 ReplicaStatus ReplicaCore::status() const {
-  const AvailableNode& node = impl_->node();
+  const Impl::RaftNode& node = impl_->node();
   const ReplicaId leader = impl_->leader();
   return {.leader = leader != 0 && !impl_->stopped_ ? std::optional(leader) : std::nullopt,
           .term = node.term_and_vote.current_term.value,

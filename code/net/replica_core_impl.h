@@ -15,6 +15,7 @@
 #include "coordination/change_queue.h"
 #include "coordination/duplicate_filter.h"
 #include "coordination/forwarding.h"
+#include "coordination/no_op_on_demand.h"
 #include "core/random.h"
 #include "net/machine_adapter.h"
 #include "net/pending_requests.h"
@@ -27,7 +28,8 @@ namespace raft::net {
 /// Also presents the replica to the code that it shares with `raftd` (code/coordination/).
 class ReplicaCore::Impl final : public coordination::LocalServer {
  public:
-  using RaftServer = Server<AvailableNode, MachineAdapter>;
+  using RaftNode = With<AvailableNode, coordination::NoOpOnDemand>::type;
+  using RaftServer = Server<RaftNode, MachineAdapter>;
   using Introductions = std::vector<std::pair<ReplicaId, std::string>>;
 
   // A response to an attempt from before a restart must not match a new one.
@@ -50,6 +52,8 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
     const Progress* const progress = followers ? followers->find(follower) : nullptr;
     return progress != nullptr ? progress->match_index() : LogIndex{};
   }
+  LogIndex durable_index() const override { return node().written; }
+  void append_no_op() override { server_.handle(coordination::AppendNoOp{}); }
   const Configuration& configuration() const override { return node().members(); }
   LogIndex configuration_index() const override { return node().configurations.back().since; }
   bool configuration_settled() const override {
@@ -82,7 +86,7 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
     LogIndex commit_index = {};  // when it was sent
   };
 
-  const AvailableNode& node() const { return server_.node(); }
+  const RaftNode& node() const { return server_.node(); }
   ReplicaId self() const { return settings_.log.owner.member; }
   const Configuration& committed_configuration() const;
   ReplicaId leader() const;

@@ -39,6 +39,38 @@ TEST(WithOneOfThreeMembersDown, OnlyALearnerCanBeAdded) {
   EXPECT_TRUE(cluster.call(cluster.follower(), addition(true)).result);
 }
 
+TEST(AVoterWhoseDiskHangs, CountsAsDown) {
+  for (const int writes : {0, 1, 200}) {
+    SCOPED_TRACE(std::to_string(writes) + " writes since the disk hung");
+    TestCluster cluster;
+    Host& leader = *cluster.leader();
+    Host& hung = cluster.follower(0);
+    const Host& healthy = cluster.follower(1);
+    cluster.slow_disk(hung, seconds(60), seconds(60));
+    for (int i = 0; i < writes; ++i) cluster.put(leader, "k");
+    for (const auto& change : {removal_of(healthy), removal_of(leader), addition(false)}) {
+      EXPECT_EQ(error_of(cluster.call(leader, change)), store::Error::unhealthy);
+    }
+    EXPECT_TRUE(cluster.put(leader, "k").result);
+    EXPECT_TRUE(cluster.call(leader, removal_of(hung)).result);
+  }
+}
+
+TEST(ALeaderWhoseDiskHangs, DoesNotCountItself) {
+  TestCluster cluster;
+  Host& hung = *cluster.leader();
+  Host& host = cluster.follower(0);
+  cluster.slow_disk(hung, seconds(60), seconds(60));
+  EXPECT_EQ(error_of(cluster.call(host, removal_of(cluster.follower(1)))), store::Error::unhealthy);
+  EXPECT_TRUE(cluster.put(host, "k").result);
+}
+
+TEST(AVoterWithASlowDisk, CountsIfItStoresAnEntryWithinAnElectionTimeout) {
+  TestCluster cluster;
+  cluster.slow_disk(cluster.follower(0), Millis(300), seconds(60));
+  EXPECT_TRUE(cluster.call(*cluster.leader(), removal_of(cluster.follower(1))).result);
+}
+
 TEST(AMembershipChange, IsRejectedIfItsUrlsAreTooLong) {
   TestCluster cluster;
   Host& host = cluster.follower();
@@ -148,10 +180,26 @@ TEST(APromotion, IsRejectedIfTheLearnerAnswersPingsButHasAStuckDisk) {
   EXPECT_TRUE(cluster.call(cluster.follower(), promotion_of(learner)).result);
 }
 
+TEST(APromotion, IsRejectedIfTheDiskOfALearnerWithTheWholeLogHangs) {
+  TestCluster cluster;
+  Host& learner = join_learner(cluster);
+  catch_up(cluster);
+  cluster.slow_disk(learner, seconds(8), seconds(8));
+  expect_not_ready(cluster, learner);
+}
+
+TEST(APromotion, WaitsForTheLearnersFirstReplyToANewLeader) {
+  TestCluster cluster;
+  Host& learner = join_learner(cluster);
+  catch_up(cluster);
+  Host& successor = cluster.follower();
+  cluster.pause(learner, Millis(300));
+  ASSERT_TRUE(cluster.call(*cluster.leader(), MoveLeaderRequest{successor.id}).result);
+  EXPECT_EQ(error_of(cluster.call(successor, promotion_of(learner))), std::nullopt);
+}
+
 TEST(APromotion, ContinuesAtTheNextLeader) {
-  // With equal delays, the new leader knows the learner's match index when the request arrives.
-  TestCluster cluster(
-      {.max_latency = Millis(1), .max_sync_latency = Millis(0), .max_turn_delay = Millis(0)});
+  TestCluster cluster;
   Host& learner = join_learner(cluster);
   catch_up(cluster);
   Host& leader = *cluster.leader();

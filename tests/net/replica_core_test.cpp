@@ -118,6 +118,7 @@ class Cluster {
   std::map<ReplicaId, Process> processes;
   std::vector<std::optional<Result>> calls;
   std::set<ReplicaId> isolated;  // unnoticed by the transport
+  ReplicaId hung_disk = 0;
 
  private:
   struct Packet {
@@ -140,7 +141,9 @@ class Cluster {
   void step(ReplicaId id, Process& process) {
     ReplicaCore& core = *process.core;
     for (const auto& [peer, address] : process.peers) core.set_reachable(peer, running(peer));
-    while (const auto completion = process.disk.perform_next()) core.completed(*completion);
+    if (id != hung_disk) {
+      while (const auto completion = process.disk.perform_next()) core.completed(*completion);
+    }
     core.tick();
     ReplicaCore::Outputs out = core.proceed();
     if (out.peers) process.peers = *out.peers;
@@ -354,6 +357,18 @@ TEST(ReplicaCore, does_not_count_on_a_connected_member_that_does_not_respond) {
   const ReplicaId live = leader % 3 + 1;
   cluster.isolated = {live % 3 + 1};
   EXPECT_THAT(rejection(cluster.call(leader, remove(live))), HasSubstr("no reachable majority"));
+}
+
+TEST(ReplicaCore, does_not_count_on_a_member_whose_disk_hangs_while_the_cluster_is_idle) {
+  for (const bool leader_hangs : {false, true}) {
+    Cluster cluster;
+    const ReplicaId leader = cluster.leader();
+    const ReplicaId live = leader % 3 + 1;
+    cluster.run(20);
+    cluster.hung_disk = leader_hangs ? leader : live % 3 + 1;
+    EXPECT_FALSE(cluster.call(live, remove(live)));
+    EXPECT_TRUE(cluster.call(live, command("after"))) << "leader hangs: " << leader_hangs;
+  }
 }
 
 TEST(ReplicaCore, rejects_requests_beyond_its_limits) {

@@ -4,18 +4,31 @@
 #include <variant>
 
 namespace raft::service {
+namespace {
+
+// etcd's Go client logs in before it reopens a watch stream. It retries that only after UNAVAILABLE
+// with a text that is none of etcd's, and otherwise closes its watches for good.
+grpc::Status login_status(store::Error error) {
+  const grpc::Status status = status_of(error);
+  const bool temporary = error == store::Error::timeout || error == store::Error::stopped ||
+                         error == store::Error::too_many_requests;
+  if (!temporary) return status;
+  return {grpc::StatusCode::UNAVAILABLE, status.error_message() + "; retry the login"};
+}
+
+}  // namespace
 
 Unary* PasswordCalls::authenticate(ClientCall& call,
                                    const etcdserverpb::AuthenticateRequest& request,
                                    etcdserverpb::AuthenticateResponse& response) {
-  if (call.refused()) return reject(call, store::Error::too_many_requests);
+  if (call.refused()) return reject(call, login_status(store::Error::too_many_requests));
   Unary* const reactor = call.unary_reactor();
   // A client may send its expired token along with the password.
   member::RequestContext context = backend_.context_of(call);
   context.credentials = member::Anonymous{};
   const auto look_up = [this, &request, &response, &call,
                         context](const member::Response& caught_up) {
-    if (!caught_up.result) return call.finish(status_of(caught_up.result.error()));
+    if (!caught_up.result) return call.finish(login_status(caught_up.result.error()));
     const security::Users& users = backend_.runtime().member().state().users();
     if (!users.enabled()) return call.finish(status_of(store::Error::auth_not_enabled));
     const auto found = users.users().find(request.name());
@@ -25,7 +38,7 @@ Unary* PasswordCalls::authenticate(ClientCall& call,
       if (fits(request.password(), hash)) return issue_token(user, context, response, call);
       call.finish(status_of(store::Error::auth_failed));
     });
-    if (!queued) call.finish(status_of(store::Error::too_many_requests));
+    if (!queued) call.finish(login_status(store::Error::too_many_requests));
   };
   const member::InspectRequest catch_up{member::Privilege::anyone, /*linearizable=*/true};
   backend_.runtime().submit(catch_up, context, look_up);
@@ -42,7 +55,7 @@ void PasswordCalls::issue_token(const security::Recognised& user,
     login.token_hash = Tokens::hash_of(response.token());
   }
   const auto respond = [&tokens, &response, &call](const member::Response& done) {
-    if (!done.result) return call.finish(status_of(done.result.error()));
+    if (!done.result) return call.finish(login_status(done.result.error()));
     if (const auto* const caller = std::get_if<security::Caller>(&*done.result)) {
       const auto token = tokens.new_web_token(std::get<security::Recognised>(*caller));
       if (!token) {
