@@ -79,7 +79,8 @@ add_raftd_test(service.same_as_etcd same_as_etcd.py
   --one-member --requests 3000 manual_test kv_test)
 add_raftd_test(service.same_as_etcd_cluster same_as_etcd.py)
 # etcd's guarantees at followers, under faults, and with large responses.
-foreach(test certificate_login follower large_response lease lease_faults reconfiguration token)
+foreach(test certificate_login follower large_response lease lease_faults outage reconfiguration
+    token)
   add_raftd_test(service.${test} ${test}_test.py -v)
 endforeach()
 # Metrics, health checks and logs; and the shipped alerts in a real Prometheus.

@@ -81,12 +81,12 @@ def error_of(rpc_error):
 class Stream:
     """A streaming call. A thread reads its responses, so that `receive` can time out."""
 
-    def __init__(self, channel, method, metadata):
+    def __init__(self, channel, method, metadata, wait_for_ready=True):
         self.method = method
         self.requests, self.responses = queue.SimpleQueue(), queue.SimpleQueue()
         self.call = channel.stream_stream(
             method.path, method.request.SerializeToString, method.response.FromString)(
-                iter(self.requests.get, None), metadata=metadata, wait_for_ready=True)
+                iter(self.requests.get, None), metadata=metadata, wait_for_ready=wait_for_ready)
         threading.Thread(target=self.read, daemon=True).start()
 
     def __enter__(self):
@@ -165,8 +165,8 @@ class Client:
         return self.unary(method).future(method.request(**fields), self.timeout,
                                          wait_for_ready=True)
 
-    def stream(self, name, metadata=()):
-        return Stream(self.channel, METHODS[name], metadata)
+    def stream(self, name, metadata=(), wait_for_ready=True):
+        return Stream(self.channel, METHODS[name], metadata, wait_for_ready)
 
     def close(self):
         self.channel.close()

@@ -14,6 +14,8 @@
 #include <chrono>
 #include <memory>
 #include <mutex>
+#include <set>
+#include <thread>
 #include <utility>
 
 #include "service/base/log_line.h"
@@ -73,6 +75,20 @@ void shut_down(int file, const tcp::endpoint& caller) {
     discard_unread(copy);
   }
   ::close(copy);
+}
+
+// Returns whether the file is a connection to one of these ports.
+bool shut_down_at(const std::set<std::uint16_t>& ports, int file, int how) {
+  if (caller_at(file).port() == 0) return false;
+  const int copy = ::dup(file);
+  if (copy < 0) return false;
+  tcp::endpoint here;
+  auto size = static_cast<socklen_t>(here.capacity());
+  const bool found = caller_at(copy).port() != 0 && ::getsockname(copy, here.data(), &size) == 0 &&
+                     ports.contains(here.port());
+  if (found) ::shutdown(copy, how);
+  ::close(copy);
+  return found;
 }
 
 // Finds clients that have vanished, and keeps an idle watch alive in a NAT gateway's table. The
@@ -186,6 +202,22 @@ void Acceptor::end() {
     port.acceptor.close();
     port.pause.cancel();
   }
+}
+
+void Acceptor::drain(std::chrono::milliseconds grace) {
+  std::set<std::uint16_t> ports;
+  for (const Port& port : ports_) ports.insert(port.acceptor.local_endpoint().port());
+  end();
+  const auto shut_down_all = [&](int how) {
+    bool any = false;
+    for (int file = 0; file <= highest_file_; ++file) any = shut_down_at(ports, file, how) || any;
+    return any;
+  };
+  const auto deadline = std::chrono::steady_clock::now() + grace;
+  while (shut_down_all(SHUT_RD) && std::chrono::steady_clock::now() < deadline) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(5));
+  }
+  shut_down_all(SHUT_RDWR);
 }
 
 void Acceptor::hang_up_if(const std::function<bool(const tcp::endpoint&)>& chosen) {

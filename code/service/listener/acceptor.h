@@ -51,6 +51,9 @@ class Acceptor {
   std::expected<void, std::string> listen(const std::string& address, const Handler& handler = {});
   void begin();
   void end();
+  /// Calls end(), and ends the input of each connection, whoever owns it now. Blocks until their
+  /// owners have closed them, and after `grace` shuts down the rest.
+  void drain(std::chrono::milliseconds grace);
   /// Shuts down each connection whose remote end is `chosen`, whoever owns it now, and discards
   /// its unread input. O(open files).
   void hang_up_if(const std::function<bool(const boost::asio::ip::tcp::endpoint&)>& chosen);

@@ -277,13 +277,15 @@ void GrpcListener::expel(const Cancellations::Offenders& offenders) {
 GrpcListener::~GrpcListener() {
   flood_watcher_ = {};
   if (thread_.joinable()) {
+    // During Shutdown(), gRPC fails new calls with CANCELLED, which closes the watches of etcd's
+    // clients for good. They retry after a closed connection, so close the connections first.
     boost::asio::post(context_, [this] {
-      acceptor_.end();
+      acceptor_.drain(std::chrono::milliseconds(100));
       context_.stop();
     });
     thread_.join();
   }
-  if (server_) server_->Shutdown(std::chrono::system_clock::now() + std::chrono::milliseconds(100));
+  if (server_) server_->Shutdown(std::chrono::system_clock::now());
 }
 
 }  // namespace raft::service
