@@ -15,27 +15,26 @@ explain_how_to_get_conda() {
     "Put it in a directory on your PATH, and run the same command again."
 }
 
-conda_create() { # conda_create PREFIX SPEC...: replaces the directory PREFIX
-  local program registry=${HOME:-}/.conda/environments.txt had_registry='' status=0
-  program=$(find_conda) && rm -rf "$1" || return 1
-  [[ ! -e $registry ]] || had_registry=yes
+# conda_create PREFIX SPEC...: replaces the directory PREFIX. It runs in a subshell, which outlives
+# an interrupted phase long enough to clean up.
+conda_create() (
+  prefix=$1
+  program=$(find_conda) && rm -rf "$prefix" || exit 1
+  trap 'unregister_prefix "$prefix"' EXIT
+  trap 'exit 143' TERM
   XDG_CACHE_HOME=$CHECKOUT/build/cache CONDA_REGISTER_ENVS=false \
-    "$program" create --yes --prefix "$1" --override-channels --channel conda-forge "${@:2}" ||
-    status=$?
-  # mamba and micromamba have no setting that keeps the prefix out of the user's list.
-  if [[ -f $registry ]]; then
-    remove_line "$registry" "$1" "$(cd -P "$1" 2>/dev/null && pwd)"
-    if [[ -z $had_registry && ! -s $registry ]]; then
-      rm -f "$registry"
-      rmdir "${registry%/*}" 2>/dev/null || true
-    fi
-  fi
-  return $status
-}
+    "$program" create --yes --prefix "$prefix" --override-channels --channel conda-forge "${@:2}"
+)
 
-remove_line() { # remove_line FILE LINE OTHER_SPELLING
-  local others
-  grep -qxF -e "$2" -e "${3:-$2}" "$1" || return 0
-  others=$(grep -vxF -e "$2" -e "${3:-$2}" "$1") || true
-  printf %s "${others:+$others$'\n'}" >"$1"
+# mamba and micromamba have no setting that keeps a prefix out of the user's list of environments.
+unregister_prefix() { # unregister_prefix PREFIX
+  local list=${HOME:-}/.conda/environments.txt resolved others
+  resolved=$(cd -P "$1" 2>/dev/null && pwd) || resolved=$1
+  [[ ! -s $list ]] || grep -qxF -e "$1" -e "$resolved" "$list" || return 0
+  if others=$(grep -svxF -e "$1" -e "$resolved" "$list"); then
+    printf '%s\n' "$others" >"$list"
+  elif [[ -f $list ]]; then # conda creates an empty list even if it registers nothing
+    rm -f "$list"
+    rmdir "${list%/*}" 2>/dev/null || true
+  fi
 }

@@ -6,7 +6,7 @@ do_coverage() { # do_coverage [--all] [FOLDER...]: with folders, runs only their
   for argument; do
     if [[ $argument == --all ]]; then
       options+=("$argument")
-    elif compgen -G "tests/$argument/*_test.cpp" >/dev/null; then
+    elif glob_matches "tests/$argument"/*_test.cpp; then
       folders+=("$argument")
     else
       usage_error "./learn coverage $argument: expected --all or a directory of C++ tests in tests/"

@@ -55,7 +55,7 @@ compile_plain_raft() { # compile_plain_raft SOURCE_DIRECTORY PROGRAM
 do_demo() { # do_demo [N] [OPTION...]: saves a trace in build/, unless the options name a file
   local number=6 arguments=$*
   [[ ${1:--} == -* ]] || { number=$1 && shift; }
-  [[ $number == all ]] || compgen -G "chapters/*$number*/demo.cpp" >/dev/null ||
+  [[ $number == all ]] || glob_matches chapters/*"$number"*/demo.cpp ||
     usage_error "./learn demo $number: no such demo. Choose 1 to 14 or all, as in ./learn demo 2"
   local program=(raft demo "$number") trace_option=(--trace)
   if [[ -z $arguments && ! -x build/bin/raft ]] && may_build; then

@@ -2,6 +2,7 @@
 # What differs between Linux and macOS, and between versions of bash.
 
 has() { command -v "$1" >/dev/null 2>&1; }
+glob_matches() { [[ -e $1 ]]; } # glob_matches UNQUOTED_PATTERN; not every bash has compgen
 is_macos() { [[ $OSTYPE == darwin* ]]; }
 
 require_linux() { # require_linux REASON REMEDY

@@ -69,12 +69,12 @@ BUILD_TOOLS = {
 # Like micromamba, it ignores CONDA_REGISTER_ENVS.
 CONDA = """
     prefix=$4
+    mkdir -p "$HOME/.conda" && echo "$prefix" >>"$HOME/.conda/environments.txt"
     mkdir -p "$prefix/conda-meta" && cp -R "$FAKES/environment/." "$prefix"
     [ ! -e offline ] || { echo "error: download failed"; exit 1; }
     [ ! -e slow ] || { rm slow; sleep 60; }
     shift 7
     for spec; do touch "$prefix/conda-meta/$spec.json"; done
-    mkdir -p "$HOME/.conda" && echo "$prefix" >>"$HOME/.conda/environments.txt"
 """
 
 
@@ -245,8 +245,10 @@ class Choice(Checkout):
         (self.system / "micromamba").rename(self.system / "mamba")
         self.assert_private(self.learn("run"))
         self.learn("clean")
-        conda = (self.system / "mamba").rename(self.top / "conda")
-        self.assert_private(self.learn("run", CONDA_EXE=str(conda)))
+        (self.system / "mamba").unlink()
+        write_script(self.top / "conda", CONDA.replace('echo "$prefix" >>', ": >>"))
+        self.assert_private(self.learn("run", CONDA_EXE=str(self.top / "conda")))
+        self.assertEqual(list(self.home.iterdir()), [])
 
     def test_without_any_of_them_three_lines_say_how_to_get_one(self):
         (self.system / "micromamba").unlink()
@@ -272,6 +274,7 @@ class Maintenance(Checkout):
             time.sleep(0.02)
         process.terminate()
         self.assertEqual(process.wait(timeout=60), 128 + signal.SIGTERM)
+        self.assertEqual(list(self.home.iterdir()), [])
         self.assertIn("incomplete", self.learn("doctor", code=1))
         self.assert_private(self.learn("run"))
         self.assertEqual(len(self.installed_specs()), 3)
