@@ -44,7 +44,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - run: ./learn package # also builds the e-books in build/site
+      - run: ./learn package programs library book # also builds the e-books in build/site
         env: # optional repository variables
           DEBEMAIL: ${{ vars.DEBEMAIL }}
           DEBFULLNAME: ${{ vars.DEBFULLNAME }}
