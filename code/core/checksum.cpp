@@ -4,10 +4,6 @@
 #include <cstddef>
 #include <cstring>
 
-#if defined(__x86_64__) && defined(__GNUC__)
-#include <cpuid.h>
-#endif
-
 namespace raft {
 namespace {
 
@@ -44,8 +40,10 @@ std::uint32_t four_bytes(const char* at) {
 bool processor_has_crc32c() {
   // __builtin_cpu_supports needs a run-time library that zig lacks.
   static const bool has = [] {
-    unsigned eax = 0, ebx = 0, ecx = 0, edx = 0;
-    return __get_cpuid(1, &eax, &ebx, &ecx, &edx) != 0 && (ecx & bit_SSE4_2) != 0;
+    constexpr std::uint32_t sse4_2 = 1u << 20;
+    std::uint32_t leaf = 1, features = 0;
+    __asm__("cpuid" : "+a"(leaf), "+c"(features) : : "rbx", "rdx");
+    return (features & sse4_2) != 0;
   }();
   return has;
 }
