@@ -47,6 +47,9 @@ PYTHON=python3
 
 has_python() { # whether one is recent enough; sets PYTHON to it
   local program check="import sys; sys.exit(sys.version_info < (${MIN_PYTHON/./,}))"
+  for program in "$PYTHON".*; do # a name such as python3.11 saves starting it
+    if [[ $program -ef $PYTHON ]] && is_at_least "${program##*python}" $MIN_PYTHON; then return; fi
+  done
   for program in "$PYTHON" python3; do
     if "$program" -I -S -c "$check" 2>/dev/null; then
       PYTHON=$program
