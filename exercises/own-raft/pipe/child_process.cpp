@@ -60,7 +60,8 @@ void report_exit(int) {
   const bool exited = ended.si_code == CLD_EXITED;
   const bool killed = ended.si_code == CLD_KILLED || ended.si_code == CLD_DUMPED;
   if (ended.si_pid != shell || !(exited || killed)) return;
-  const int status = exited ? W_EXITCODE(ended.si_status, 0) : W_EXITCODE(0, ended.si_status);
+  // The status as waitpid encodes it. musl has no W_EXITCODE.
+  const int status = exited ? ended.si_status << 8 : ended.si_status;
   [[maybe_unused]] const ssize_t written = ::write(status_fd, &status, sizeof status);
   ::close(status_fd);  // so that the signal for an orphan doesn't repeat the report
 }
