@@ -39,12 +39,12 @@ class LogOutputs(unittest.TestCase):
         (self.member,) = self.cluster.members
         self.addCleanup(self.member.stop, signal.SIGKILL)
 
-    def open(self, descriptor, mode):
-        return self.enterContext(open(descriptor, mode, buffering=0))
+    def keep(self, file):
+        """Opens a path or takes a descriptor, until the test ends."""
+        return self.enterContext(open(file, "wb+", buffering=0))
 
     def pipe(self):
-        reader, writer = os.pipe()
-        return self.open(reader, "rb"), self.open(writer, "wb")
+        return map(self.keep, os.pipe())
 
     def start(self, *options, launcher=(), **streams):
         self.cluster.tell(self.member, *options)
@@ -87,7 +87,7 @@ class LogOutputs(unittest.TestCase):
 
     def test_a_file_that_blocks(self):
         os.mkfifo(self.folder / "fifo")
-        fill(self.open(self.folder / "fifo", "rb+").fileno())
+        fill(self.keep(self.folder / "fifo").fileno())
         self.check_serves_and_stops("fifo")
 
     def test_a_full_disk(self):
@@ -112,7 +112,7 @@ class LogOutputs(unittest.TestCase):
         self.start("--log-format=json", "--log-outputs=stderr,other.log", stderr=writer)
         writer.close()
         self.log_failures(2500)  # more than the queue holds
-        with subprocess.Popen(["cat"], stdin=reader, stdout=self.open(self.folder / "read", "wb")):
+        with subprocess.Popen(["cat"], stdin=reader, stdout=self.keep(self.folder / "read")):
             try:
                 wait_until(lambda: b"dropped" in (self.folder / "read").read_bytes())
             finally:

@@ -99,6 +99,10 @@ class Verifier final : public ExternalCertificateVerifier {
 
 }  // namespace
 
+// Newer versions of gRPC deprecate these options, but 1.51 lacks their replacements.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
+
 std::shared_ptr<grpc::ServerCredentials> server_credentials(const TlsFiles& files) {
   if (!files.used()) return grpc::InsecureServerCredentials();
   TlsServerCredentialsOptions options(provider_of(files));
@@ -127,5 +131,7 @@ std::shared_ptr<grpc::ChannelCredentials> channel_credentials(const TlsFiles& fi
   }
   return TlsCredentials(options);
 }
+
+#pragma GCC diagnostic pop
 
 }  // namespace raft::service
