@@ -52,7 +52,7 @@ class Unpacked(unittest.TestCase):
         self.assertEqual(len(commands), 4)
         files = set(self.top.rglob("*"))
         for command in commands:
-            self.assertNotRegex(self.shell(command), r"(^ +|['`]|: +)raft [a-z]", command)
+            self.assertNotRegex(self.shell(command), r"(  |['`]|: )raft [a-z]", command)
         self.assertEqual(set(self.top.rglob("*")), files)
         for path in ("book/index.html", "bin/raft", "share/raft-book/code/plain", "licenses/"):
             self.assertIn(path, text)

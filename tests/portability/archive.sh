@@ -88,7 +88,7 @@ test_under_qemu() { # test_under_qemu RAFT
     cd "$work"
     qemu-aarch64 "$1" demo all >/dev/null || fail "the demos under qemu"
     qemu-aarch64 "$1" run diagrams/02-election || fail "the scenarios under qemu"
-    qemu-aarch64 "$1" campaign --seeds 4 --threads 2 || fail "the fuzzer under qemu"
+    qemu-aarch64 "$1" campaign --seeds 4 --jobs 2 || fail "the fuzzer under qemu"
   )
   qemu-aarch64 "$1" own-raft --command 'python3 -B tests/own_raft_pipe/election.py' --level 1 |
     grep -F '"passed":true,"runs":' >/dev/null || fail "level 1 of a Python Raft under qemu"
