@@ -23,7 +23,7 @@ endfunction()
 raft_library(core core background node election replication safety membership compaction clients availability)
 raft_library(server storage wire server coordination)
 # The member simulation links its own copies of these, so they must not share an object file.
-compile_alone(coordination/change_queue.cpp coordination/forwarding.cpp)
+compile_alone(coordination/change_queue.cpp coordination/forwarding.cpp security/guard.cpp)
 target_link_libraries(raft-server PUBLIC raft-core)
 raft_library(store store security)
 target_link_libraries(raft-store PUBLIC raft-server)

@@ -68,6 +68,7 @@ bool ChangeQueue::advance(Queued& queued) {
 bool ChangeQueue::await_entry(const Queued& started) {
   if (server_.configuration_index() != started.started_from) return true;
   if (!started.request->is_live()) return true;
+  // rule: await-promotion
   if (!server_.configuration_settled()) return false;
   started.request->reject(ChangeError::learner_not_ready);
   return true;

@@ -13,9 +13,7 @@ namespace {
 
 using std::chrono::seconds;
 
-// These bound the work of one poll when many leases are due at once.
-constexpr std::size_t max_revocations_per_poll = 1000;
-constexpr std::size_t max_checkpoints_per_poll = 10'000;
+constexpr std::size_t checkpoints_per_revocation = 10;  // see Settings::max_leases_per_poll
 
 }  // namespace
 
@@ -85,6 +83,7 @@ void Lessor::answer(const LeaderCall& call, const QueryLease& query) {
   }
   const security::Guard guard(query.caller, core_.users(), core_.store().leases());
   if (const auto error = guard.objection_to_keys_of(query.lease, security::Access::write)) {
+    // rule: authorize-renewals
     return core_.reject(call, *error);
   }
   if (lease == nullptr) return reply(call, 0);
@@ -158,12 +157,13 @@ void Lessor::revoke_expired(const std::set<store::LeaseId>& except) {
       for (auto& [call, query] : std::exchange(timer->second.waiting, {})) answer(call, query);
     };
     core_.propose_as_leader(WriteRequest{store::LeaseRevoke{id}}, finished);
-    if (++proposed == max_revocations_per_poll) return;
+    if (++proposed == core_.settings.max_leases_per_poll) return;
   }
 }
 
 void Lessor::write_checkpoints(const std::set<store::LeaseId>& except) {
   const auto now = core_.now.monotonic;
+  const std::size_t limit = checkpoints_per_revocation * core_.settings.max_leases_per_poll;
   store::LeaseCheckpoint checkpoint;
   for (const store::LeaseId id : checkpoints_.expired(now)) {
     if (except.contains(id)) continue;
@@ -174,7 +174,7 @@ void Lessor::write_checkpoints(const std::set<store::LeaseId>& except) {
     if (timer.checkpoint == 0 || remaining < timer.checkpointed) timer.checkpointed = remaining;
     timer.checkpoint = ++last_checkpoint_;
     checkpoint.remaining.push_back({id, remaining});
-    if (checkpoint.remaining.size() == max_checkpoints_per_poll) break;
+    if (checkpoint.remaining.size() == limit) break;
   }
   if (checkpoint.remaining.empty()) return;
   core_.propose_as_leader(WriteRequest{std::move(checkpoint)}, [](const Response&) {});

@@ -28,8 +28,8 @@ bool address_taken(const Configuration& now, const AddressBook::Entry& by) {
 }
 
 // The one that has been empty for longest: whoever left it last may still have to hear so.
-std::optional<ServerId> free_seat(const Configuration& now) {
-  const ServerSet free = ServerSet::first(ServerId::highest) - now.everyone();
+std::optional<ServerId> free_seat(const Configuration& now, unsigned max_slots) {
+  const ServerSet free = ServerSet::first(max_slots) - now.everyone();
   if (free.empty()) return std::nullopt;
   return std::ranges::min(free, {}, [&](ServerId seat) { return now.roster.holder(seat); });
 }
@@ -50,14 +50,14 @@ std::optional<MemberChange> member_change_in(std::string_view bytes) {
 }
 
 std::expected<Reconfigure, Error> reconfiguration(const Configuration& now,
-                                                  const MemberChange& change) {
+                                                  const MemberChange& change, unsigned max_slots) {
   const AddressBook::Entry& wanted = change.member;
   Reconfigure next{.voters = now.voters, .learners = now.learners};
   std::optional<AddressBook::Entry> member = member_of(now, wanted.id);
   if (!member && change.kind != Kind::add) return std::unexpected(Error::member_not_found);
   if (address_taken(now, wanted)) return std::unexpected(Error::peer_url_exists);
   if (change.kind == Kind::add) {
-    const auto seat = free_seat(now);
+    const auto seat = free_seat(now, max_slots);
     if (member || !seat) return std::unexpected(Error::member_exists);
     member = wanted;
     member->seat = *seat;
@@ -84,6 +84,7 @@ std::expected<Reconfigure, Error> reconfiguration(const Configuration& now,
       break;
     case Kind::start:
       if (!member->name.empty() && member->first_start != wanted.first_start) {
+        // rule: one-start-per-member
         return std::unexpected(Error::member_exists);
       }
       member->name = wanted.name;

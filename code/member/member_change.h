@@ -44,8 +44,10 @@ std::string encoded(const MemberChange& change);
 std::optional<MemberChange> member_change_in(std::string_view bytes);
 
 /// What the leader's node is to be asked for, or why that makes no sense.
+/// @param max_slots  a new member gets one of the first so many slots
 std::expected<Reconfigure, store::Error> reconfiguration(const Configuration& now,
-                                                         const MemberChange& change);
+                                                         const MemberChange& change,
+                                                         unsigned max_slots = ServerId::highest);
 /// Whether it is so already.
 bool is_made(const MemberChange& change, const Configuration& now);
 /// The first learner that is to have a vote and is ready for it gets it; none, if there is none.

@@ -40,7 +40,7 @@ void MemberChanges::advance(PendingRequest& request, const MemberChange& change)
   if (sent != nullptr && sent->configuration_index == index) return;
   if (sent != nullptr && is_done(change)) return pending_.complete(request, subject);
   if (denial) return pending_.fail(request, *denial);
-  const auto next = reconfiguration(cluster_.configuration(), change);
+  const auto next = reconfiguration(cluster_.configuration(), change, core_.settings.max_slots);
   if (!next) return pending_.fail(request, next.error());
   if (is_done(change)) return pending_.complete(request, subject);
   request.operation = ChangeMembers{change, index};

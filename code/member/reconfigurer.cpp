@@ -19,7 +19,7 @@ class QueuedChange final : public coordination::ChangeRequest {
 
   std::optional<coordination::ChangePlan> plan(const Configuration& current) override {
     const MemberChange& change = request_.change;
-    const auto next = reconfiguration(current, change);
+    const auto next = reconfiguration(current, change, core_.settings.max_slots);
     if (!next) {
       core_.reject(call_, next.error());
       return std::nullopt;

@@ -398,7 +398,8 @@ void RequestPath::serve(PendingRequest& request, const MoveLeaderRequest& move) 
 
 void RequestPath::serve(PendingRequest& request, CreateWatchRequest& create) {
   if (denied(request, {Privilege::any_user})) return;
-  to_.watches.create(create.stream, std::move(create.watch), request.caller);
+  to_.watches.create(create.stream, std::move(create.watch), request.caller,
+                     request.context.credentials);
   to_.pending.complete(request, {});
 }
 

@@ -5,12 +5,13 @@
 #include <utility>
 #include <variant>
 
+#include "member/authorization.h"
+
 namespace raft::member {
 namespace {
 
 constexpr std::size_t max_queued_replies = 1000;  // per stream
-constexpr std::size_t max_batch_bytes = 1 << 20;
-constexpr std::size_t bytes_per_response = 200;  // besides its events
+constexpr std::size_t bytes_per_response = 200;   // besides its events
 
 // etcd's clients match this text.
 std::string cancel_reason(store::Error error) {
@@ -30,10 +31,11 @@ store::StreamId WatchDispatcher::open(WatchSink sink) {
 }
 
 void WatchDispatcher::create(store::StreamId id, store::WatchCreate watch,
-                             const security::Caller& caller) {
+                             const security::Caller& caller, const Credentials& credentials) {
   const auto stream = streams_.find(id);
   if (stream == streams_.end()) return;
   stream->second.caller = caller;
+  stream->second.credentials = credentials;
   if (const auto reason = denial(caller, watch)) {
     watches_.refuse(id, *reason, core_.store());
   } else {
@@ -47,6 +49,7 @@ void WatchDispatcher::reject(store::StreamId id, store::Error error) {
   if (stream == streams_.end()) return;
   const std::shared_ptr<WatchSink> sink = stream->second.sink;
   const bool temporary = store::describe(error).code == store::StatusCode::unavailable;
+  // rule: outage-ends-stream
   if (temporary && sink->on_unavailable) return sink->on_unavailable(error);
   watches_.refuse(id, cancel_reason(error), core_.store());
   wake(id);
@@ -98,6 +101,7 @@ void WatchDispatcher::before_compaction(const store::Store& before) {
 
 // While a large delete is unfinished, the history lacks some of its events.
 void WatchDispatcher::update() {
+  // rule: recheck-watches
   recheck_permissions();
   if (!core_.store().has_backlog()) wake(watches_.applied(core_.store()));
 }
@@ -121,14 +125,23 @@ std::optional<std::string> WatchDispatcher::denial(const security::Caller& calle
   return error ? std::optional(cancel_reason(*error)) : std::nullopt;
 }
 
+// A caller whose login is no longer valid keeps its old revision, and so is denied.
+void WatchDispatcher::refresh_caller(Stream& stream) const {
+  // A watch outlives a simple token, but not its user's password.
+  if (auto* const known = std::get_if<security::Recognised>(&stream.caller)) {
+    if (auto current = core_.users().again(*known)) *known = *std::move(current);
+  }
+  if (std::holds_alternative<SimpleToken>(stream.credentials)) return;
+  // A certificate does not depend on the password, and a JWT may be newer than this member's state.
+  const auto caller = authenticate(stream.credentials, core_.users(), core_.now.unix_seconds);
+  // rule: watch-keeps-credentials
+  if (caller) stream.caller = *caller;
+}
+
 void WatchDispatcher::recheck_permissions() {
   const security::Users& users = core_.users();
   if (std::exchange(checked_revision_, users.revision()) == users.revision()) return;
-  for (auto& [id, stream] : streams_) {
-    auto* const known = std::get_if<security::Recognised>(&stream.caller);
-    if (known == nullptr) continue;
-    if (auto current = users.again(*known)) *known = *std::move(current);
-  }
+  for (auto& [id, stream] : streams_) refresh_caller(stream);
   wake(watches_.end_where([this](store::StreamId id, const store::WatchCreate& watch) {
     return denial(streams_.at(id).caller, watch);
   }));
@@ -149,7 +162,7 @@ void WatchDispatcher::deliver(store::StreamId id) {
   Stream& stream = found->second;
   stream.queued = false;
   std::vector<store::WatchResponse> batch;
-  for (std::size_t bytes = 0; bytes < max_batch_bytes;) {
+  for (std::size_t bytes = 0; bytes < core_.settings.max_watch_batch_bytes;) {
     auto response = watches_.next(id, core_.store());
     if (!response) break;
     bytes += bytes_per_response;

@@ -19,11 +19,14 @@ namespace raft::member {
 /// Functions that take a stream ignore one that is closed. See Member for their meaning.
 class WatchDispatcher {
  public:
-  explicit WatchDispatcher(Core& core) : core_(core) {}
+  explicit WatchDispatcher(Core& core)
+      : core_(core), watches_(core.settings.max_watch_batch_bytes, core.settings.watch_buffers) {}
 
   store::StreamId open(WatchSink sink);
   /// Creates the watch, or tells the stream that the caller may not read its keys.
-  void create(store::StreamId id, store::WatchCreate watch, const security::Caller& caller);
+  /// @param credentials  those that `caller` came from
+  void create(store::StreamId id, store::WatchCreate watch, const security::Caller& caller,
+              const Credentials& credentials);
   /// Tells the stream that a watch could not be created. It may call the sink.
   void reject(store::StreamId id, store::Error error);
   void cancel(store::StreamId id, store::WatchId watch);
@@ -49,6 +52,7 @@ class WatchDispatcher {
   struct Stream {
     std::shared_ptr<WatchSink> sink = {};  // shared, because a sink may close its own stream
     security::Caller caller = {};
+    Credentials credentials = {};
     bool queued = false;  // in ready_
     bool busy = false;    // its last responses are not acknowledged
     bool told_leader_lost = false;
@@ -58,6 +62,7 @@ class WatchDispatcher {
   void wake(const std::vector<store::StreamId>& ids);
   std::optional<std::string> denial(const security::Caller& caller,
                                     const store::WatchCreate& watch) const;
+  void refresh_caller(Stream& stream) const;
   void recheck_permissions();
   void deliver(store::StreamId id);
 

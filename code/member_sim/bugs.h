@@ -2,9 +2,10 @@
 /// @file
 /// Known bugs, which show that the simulation finds real faults. Each disables one rule.
 ///
-/// Most rules are statements of code/member/ or code/coordination/ that follow a comment "rule:
-/// NAME". They can be disabled only in the library raft-member-switchable (switchable.cmake). The
-/// simulation imitates the lack of the other rules around the member's interface.
+/// Most rules are statements of code/member/, code/coordination/ or code/security/ that follow a
+/// comment "rule: NAME". They can be disabled only in the library raft-member-switchable
+/// (switchable.cmake). The simulation imitates the lack of the other rules around the member's
+/// interface.
 
 #include <array>
 #include <string_view>
@@ -59,6 +60,20 @@ inline constexpr auto known_bugs = std::to_array<Bug>({
      "A read does not check the user's permissions."},
     {"auth-change-fails-request", "retry-after-auth-change", Guarantee::availability,
      "A request fails if users or roles change while it is in flight."},
+    {"outage-cancels-watch", "outage-ends-stream", Guarantee::watch_survival,
+     "A watch that cannot be created during an outage is canceled, which clients treat as final."},
+    {"password-change-cancels-watch", "watch-keeps-credentials", Guarantee::watch_survival,
+     "A password change cancels the watches of a client whose certificate is still valid."},
+    {"watch-outlives-permission", "recheck-watches", Guarantee::authorization,
+     "A watch keeps receiving events after its user has lost the permission to read them."},
+    {"comparison-skips-authorization", "authorize-comparisons", Guarantee::authorization,
+     "A transaction can compare keys that its user may not read."},
+    {"renewal-skips-authorization", "authorize-renewals", Guarantee::authorization,
+     "A user can renew a lease with keys that it may not write."},
+    {"rejected-promotion-commits", "await-promotion", Guarantee::membership_results,
+     "The leader rejects a promotion that is still waiting for the learner, and then commits it."},
+    {"rejoins-with-empty-disk", "one-start-per-member", Guarantee::membership_results,
+     "A member that has lost its disk can join again under its old ID."},
 });
 
 /// The rule that the run on this thread lacks, or an empty string.

@@ -7,9 +7,9 @@
 #include <variant>
 #include <vector>
 
+#include "member_sim/authorization_check.h"
 #include "member_sim/bugs.h"
 #include "member_sim/request_words.h"
-#include "security/guard.h"
 #include "store/encoding.h"
 
 namespace raft::member_sim {
@@ -21,12 +21,23 @@ using store::Error;
 // Far more than a retransmission or a probe of the peers takes.
 constexpr Millis max_healthy_wait{2500};
 // A member repeats a request this often if users or roles change while it is in flight.
-constexpr std::ptrdiff_t auth_retries = 8;
+constexpr std::uint64_t auth_retries = 8;
 
 bool is_write(const member::Request& request) {
+  const auto* const login = std::get_if<member::LoginRequest>(&request);
   return std::holds_alternative<member::WriteRequest>(request) ||
          std::holds_alternative<member::AuthRequest>(request) ||
-         std::holds_alternative<member::LoginRequest>(request);
+         (login != nullptr && !login->token_hash.empty());
+}
+
+bool is_linearizable(const member::Request& request) {
+  const auto* const read = std::get_if<member::ReadRequest>(&request);
+  const auto* const inspect = std::get_if<member::InspectRequest>(&request);
+  const auto* const hash = std::get_if<member::HashRequest>(&request);
+  return (read != nullptr && !read->serializable) ||
+         (inspect != nullptr && inspect->linearizable) || (hash != nullptr && hash->linearizable) ||
+         std::holds_alternative<member::TimeToLiveRequest>(request) ||
+         std::holds_alternative<member::MemberChangeRequest>(request);
 }
 
 // These report on the member itself, even while it replays its log.
@@ -41,7 +52,7 @@ bool may_go_back(const member::Request& request) {
 // Errors that depend on the member's situation, and not on the keys.
 bool is_circumstantial(Error error) {
   return is_ambiguous(error) || error == Error::no_leader || error == Error::too_many_requests ||
-         error == Error::invalid_auth_token || error == Error::auth_old_revision;
+         error == Error::auth_old_revision;
 }
 
 store::Answer answer_of(const Response& response) {
@@ -71,9 +82,9 @@ void Clients::send(Host& host, member::Request request, Then then, CallOptions o
                    trace::Invoked{client, first_operation_ + number, describe(request)});
   }
   const Model& model = history_.model();
-  const LogIndex applied = host.member ? host.member->status().applied_index : LogIndex{};
   calls_.push_back({{&host, std::move(request), std::move(options), cluster_.now(),
-                     model.position(), model.revision(), model.compacted(), applied, seen_at(host)},
+                     model.position(), model.revision(), model.compacted(), host.applied_index(),
+                     seen_at(host), history_.highest_position(host)},
                     std::move(then),
                     server,
                     server->incarnation});
@@ -129,9 +140,10 @@ void Clients::finish(std::size_t number, const Response& response) {
                                    unknown ? trace::Outcome::unknown : trace::Outcome::ok,
                                    describe(response)});
   }
+  call.options.rejection ? check_rejection(call, response) : check_permission(call, response);
   if (is_write(call.request)) {
     check_write(pending, response);
-  } else if (std::holds_alternative<member::ReadRequest>(call.request)) {
+  } else if (std::holds_alternative<member::ReadRequest>(call.request) && !call.options.rejection) {
     check_read(call, response);
   }
   if (!response.result) {
@@ -169,9 +181,9 @@ void Clients::check_error(const Call& call, Error error) {
   if (error == Error::permission_denied) {
     ++(is_write(call.request) ? coverage["writes denied"] : coverage["reads denied"]);
   }
-  const auto is_later = [&](const auto& change) { return change.position > call.position; };
+  const Model& model = history_.model();
   if (error == Error::auth_old_revision &&
-      std::ranges::count_if(history_.model().auth_changes(), is_later) < auth_retries) {
+      model.auth().revision - model.state_at(call.position).auth->revision < auth_retries) {
     report_.fail(cluster_.now(), Guarantee::availability,
                  fmt::format("{} gave up on '{}' because users or roles had changed.",
                              call.host->name, describe(call.request)));
@@ -203,7 +215,10 @@ void Clients::check_write(const Pending& pending, const Response& response) {
 
   const History::Outcome* const outcome = history_.outcome_of(*pending.proposal);
   if (outcome == nullptr) {
-    if (!answer && (is_circumstantial(answer.error()) || answer.error() == Error::no_space)) return;
+    if (!answer && (is_circumstantial(answer.error()) || is_denial(answer.error()) ||
+                    answer.error() == Error::no_space || call.options.rejection)) {
+      return;
+    }
     return fail(Guarantee::exactly_once, call, response, "but no member has applied it");
   }
   if (call.host->member && call.host->member->status().applied_index < outcome->index) {
@@ -233,14 +248,11 @@ void Clients::check_read(const Call& call, const Response& response) {
     fail(Guarantee::strict_serializability, call, response, why);
   };
 
-  const bool denied = !response.result && response.result.error() == Error::permission_denied;
-  if (denied || response.result) check_permission(call, response);
-  if (denied) return;
   if (!response.result) {
     const Error error = response.result.error();
     if (error == Error::compacted && wanted > 0 && wanted < model.compacted()) {
       ++coverage["reads of compacted revisions"];
-    } else if (!is_circumstantial(error) &&
+    } else if (!is_circumstantial(error) && !is_denial(error) &&
                (error != Error::future_revision || wanted <= earliest)) {
       violated("which fits no state since it was sent");
     }
@@ -261,30 +273,35 @@ void Clients::check_read(const Call& call, const Response& response) {
   if (wanted > 0 && wanted < revision) ++coverage["reads of past revisions"];
 }
 
-// Users and roles can change several times within the response's revision. One state must fit.
-void Clients::check_permission(const Call& call, const Response& response) {
-  const auto& read = std::get<member::ReadRequest>(call.request);
-  const auto* const certificate =
-      std::get_if<member::CommonName>(&call.options.context.credentials);
-  const std::string user = certificate != nullptr ? certificate->name : "root";
-  const bool allowed = response.result.has_value();
-  if (allowed && user == "root") return;
-
-  const std::vector<Model::AuthChange>& changes = history_.model().auth_changes();
-  const store::Revision revision = response.header.revision;
-  const store::Leases no_leases;
-  // NOLINTNEXTLINE(modernize-loop-convert)
-  for (auto state = changes.rbegin(); state != changes.rend(); ++state) {
-    const security::Caller caller = security::Recognised{user, state->users.revision()};
-    const bool permits =
-        !security::Guard(caller, state->users, no_leases).objection_to(read.question);
-    if (state->revision <= revision && permits == allowed) return;
-    // The states before this one had ended by then.
-    if (state->revision < revision) break;
-    if (!read.serializable && state->position <= call.position) break;
+void Clients::check_rejection(const Call& call, const Response& response) {
+  const Error expected = *call.options.rejection;
+  if (!response.result && response.result.error() == expected) {
+    ++report_.coverage["invalid requests"];
+  } else if (response.result || !is_circumstantial(response.result.error())) {
+    fail(Guarantee::strict_serializability, call, response,
+         fmt::format("instead of '{}'", store::describe(expected).text));
   }
+}
+
+// Users and roles can change while the request is in flight. One of those states must fit.
+void Clients::check_permission(const Call& call, const Response& response) {
+  const Denial decision = response.result ? Denial() : response.result.error();
+  if (decision && !is_denial(*decision)) return;
+  const member::Credentials& credentials = call.options.context.credentials;
+  DecisionWindow window{history_.position_at(call.applied)};
+  // A restart must not bring back a permission, and a new token must work at every member.
+  if (!decision && !may_go_back(call.request)) window.first_position = call.host_position;
+  // A member without a leader rejects an anonymous client at once.
+  const bool immediate = decision && std::holds_alternative<member::Anonymous>(credentials);
+  if ((is_linearizable(call.request) && !immediate) || decision == Error::invalid_auth_token) {
+    window.first_position = call.position;
+  }
+  if (std::holds_alternative<member::ReadRequest>(call.request)) {
+    window.revision = response.header.revision;
+  }
+  if (model_can_decide(history_.model(), window, credentials, call.request, decision)) return;
   fail(Guarantee::authorization, call, response,
-       fmt::format("although {} {} permission", user, allowed ? "lacked" : "had"));
+       fmt::format("which the permissions of {} do not explain", describe(credentials)));
 }
 
 void Clients::fail(Guarantee guarantee, const Call& call, const Response& response,

@@ -21,6 +21,7 @@ namespace raft::member_sim {
 struct CallOptions {
   member::RequestContext context = {member::CommonName{"root"}};
   std::optional<Millis> cancel_after = {};
+  std::optional<store::Error> rejection = {};  ///< the request is invalid, and must get this error
 };
 
 /// A request, and the state of the run when it was sent.
@@ -34,6 +35,7 @@ struct Call {
   store::Revision compacted = 0;  ///< of the model
   LogIndex applied = {};          ///< by the host
   store::Revision seen = 0;       ///< the highest revision that the host had shown to any client
+  std::size_t host_position = 0;  ///< History::highest_position() of the host
 };
 
 /// Whether a request that failed with this error may have had an effect.
@@ -77,6 +79,7 @@ class Clients {
   void check_error(const Call& call, store::Error error);
   void check_write(const Pending& pending, const member::Response& response);
   void check_read(const Call& call, const member::Response& response);
+  void check_rejection(const Call& call, const member::Response& response);
   void check_permission(const Call& call, const member::Response& response);
   void fail(Guarantee guarantee, const Call& call, const member::Response& response,
             std::string_view why);

@@ -12,15 +12,13 @@ CommittedMembers::CommittedMembers(World& world) : world_(world) {
 }
 
 void CommittedMembers::adopt(Configuration configuration) {
-  configuration_ = std::move(configuration);
-  for (const Roster::Place& place : configuration_.roster.places()) {
-    ever_committed_.insert(place.member.value);
+  for (const Roster::Place& place : configuration.roster.places()) {
+    const bool is_new = ever_committed_.insert(place.member.value).second;
+    if (is_new && configuration_.roster.holder(place.seat) != MemberId{}) {
+      world_.count("slots reused");
+    }
   }
-}
-
-bool CommittedMembers::is_member(const Host& host) const {
-  return configuration_.everyone().contains(host.slot()) &&
-         configuration_.roster.holder(host.slot()).value == host.id;
+  configuration_ = std::move(configuration);
 }
 
 // The first member to commit an entry is the leader, which still has it in its log.
@@ -32,13 +30,16 @@ void CommittedMembers::observe(const Host& host) {
       commit_index_ = commit_index_.next();
       const Entry& entry = (*view.log)[commit_index_];
       if (entry.kind == EntryKind::configuration) {
-        adopt(decode_configuration(entry.command).value());
+        Configuration next = decode_configuration(entry.command).value();
+        ledger_.committed(configuration_, next, world_.now());
+        adopt(std::move(next));
       }
       const auto doomed = doomed_.extract(commit_index_);
       if (doomed && doomed.mapped() != entry.term) world_.count("membership changes overwritten");
     }
   }
-  if (host.member->failure() && is_member(host)) {
+  const auto failure = host.member->failure();
+  if (failure && failure->permanent && is_member(host)) {
     world_.fail(Guarantee::membership_results, "{} stopped, although no removal has committed.",
                 host.name);
   }

@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "member_sim/change_ledger.h"
 #include "member_sim/world.h"
 
 namespace raft::member_sim {
@@ -16,7 +17,9 @@ class CommittedMembers {
   explicit CommittedMembers(World& world);
 
   const Configuration& configuration() const { return configuration_; }
-  bool is_member(const Host& host) const;
+  bool is_member(const Host& host) const { return host.is_in(configuration_); }
+  /// It learns of each configuration that commits.
+  ChangeLedger& ledger() { return ledger_; }
   /// Call it after each turn of a member. Fails the run if the member stops without cause.
   void observe(const Host& host);
   /// Counts the leader's latest configuration if another entry commits in its place.
@@ -28,6 +31,7 @@ class CommittedMembers {
   void adopt(Configuration configuration);
 
   World& world_;
+  ChangeLedger ledger_{world_.report};
   LogIndex commit_index_;
   Configuration configuration_;
   std::set<std::uint64_t> ever_committed_;  // member IDs

@@ -13,7 +13,7 @@ namespace raft::member_sim {
 enum class Guarantee : std::uint8_t {
   /// A write returns the model's result for its position in the log. A read returns the model's
   /// keys at its revision. A linearizable read includes every write that was applied before the
-  /// read was sent.
+  /// read was sent. An invalid request is rejected.
   strict_serializability,
   /// An acknowledged write is applied once. A write with a definite error has no effect. A write
   /// that times out or is canceled is applied at most once.
@@ -29,8 +29,9 @@ enum class Guarantee : std::uint8_t {
   /// A progress notification follows all earlier events, and never makes a client resume before its
   /// start revision.
   watch_progress,
-  /// A compaction cancels a watch only if its events were gone when it started, or its member
-  /// skipped them with a snapshot.
+  /// No outage cancels a watch: at most its stream ends, and the client resumes. A watch ends only
+  /// if its user lacks permission, or after a compaction if its events were gone when it started,
+  /// its member skipped them with a snapshot, or they exceed the member's buffers.
   watch_survival,
   /// Automatic compaction keeps the configured period or number of revisions, allowing for clock
   /// drift.
@@ -41,6 +42,7 @@ enum class Guarantee : std::uint8_t {
   /// clock drift.
   lease_duration,
   /// An idle lease expires after enough healthy time, even if the leader changes every few seconds.
+  /// A renewal without permission does not count.
   lease_expiry,
   /// Renewals and TTL queries agree with the model. A successful renewal has a revision from before
   /// the lease's revocation.
@@ -55,15 +57,16 @@ enum class Guarantee : std::uint8_t {
   election_order,
   /// A simple token lasts for its TTL from the login, and from each use in healthy time.
   token_validity,
-  /// An unused token expires, and linearizable reads then reject it.
+  /// An unused token expires.
   token_expiry,
-  /// A read is allowed or denied according to the user's permissions at the response's revision.
-  /// The model also authorizes each write at its position in the log.
+  /// Each request is allowed or denied as the model would at some time while it was in flight: a
+  /// read at its revision, and a write at its position in the log. A denied write has no effect. A
+  /// watch receives no event that was written after its user had lost the permission.
   authorization,
   /// A membership change does not leave the running members without a quorum.
   quorum_preservation,
-  /// An acknowledged addition or removal takes effect, and a rejected one does not. A member stops
-  /// only after its removal has committed.
+  /// An acknowledged membership change has committed, and a rejected one never does. A member
+  /// stops only after its removal has committed, and cannot join again with an empty disk.
   membership_results,
   /// A member that has caught up has the committed ID and URLs for each slot, and no member whose
   /// addition was overwritten.

@@ -46,8 +46,7 @@ bool Health::follows(const Host& host, const Host& leader) const {
   if (!host.member || since >= cluster_.now() - poll_interval) return false;
   const member::Status status = host.member->status();
   return status.leader == leader.id && status.term == term_ &&
-         status.applied_index >= commits_.front() &&
-         leader.member->configuration().everyone().contains(host.slot());
+         status.applied_index >= commits_.front() && host.is_in(leader.member->configuration());
 }
 
 void Health::expect_transfer(const Host& leader) {

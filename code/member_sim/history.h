@@ -3,6 +3,7 @@
 /// The committed log, as the members apply it, executed on the model. The log proposes an order of
 /// the writes; the clients then check that every response fits that order.
 
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -36,7 +37,11 @@ class History {
   /// The state after every command that any member has applied.
   const Model& model() const { return model_; }
   void applied(const Host& host, LogIndex index, std::string_view command, Millis now);
-  /// Null unless the proposal has been applied.
+  /// The model's position after the entry with this index.
+  std::size_t position_at(LogIndex index) const;
+  /// The highest position that the host is known to have applied, also before a restart.
+  std::size_t highest_position(const Host& host) const;
+  /// Null unless the proposal has been applied and authorized.
   const Outcome* outcome_of(const Proposal& proposal) const;
   /// A client was told that the proposal has had no effect, so it never may.
   void rejected(const Proposal& proposal) { rejected_.insert(proposal); }
@@ -46,12 +51,18 @@ class History {
   std::optional<Model> prefix_with(const security::GuardedStore& state) const;
 
  private:
+  struct Applied {
+    std::string command = {};
+    std::size_t position = 0;  // after it
+  };
+
   void check_request(std::string_view request, Millis now);
 
   Model initial_;
   Model model_;
   Report& report_;
-  std::map<LogIndex, std::string> commands_;
+  std::map<LogIndex, Applied> commands_;
+  std::map<std::uint64_t, LogIndex> highest_applied_;  // by member ID
   std::map<Proposal, Outcome> outcomes_;
   std::set<Proposal> rejected_;
   std::set<Proposal> abandoned_;

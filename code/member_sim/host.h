@@ -22,6 +22,12 @@ struct Host : Machine {
   member::AddressBook::Entry greeting = {};
 
   bool leads() const { return member && member->status().leader == id; }
+  /// 0 while it is down.
+  LogIndex applied_index() const { return member ? member->status().applied_index : LogIndex{}; }
+  /// False once it has been removed, even if a new member has its slot.
+  bool is_in(const Configuration& members) const {
+    return members.everyone().contains(slot()) && members.roster.holder(slot()).value == id;
+  }
 };
 
 }  // namespace raft::member_sim

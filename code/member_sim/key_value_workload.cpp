@@ -54,7 +54,7 @@ class KeyValueWorkload final : public Workload {
 
   void send(member::Request request, Dice& dice, Clients::Then then = {}) {
     Host& host = world_.any_host(dice);
-    world_.send(host, std::move(request), std::move(then), World::any_options(dice));
+    world_.send(host, std::move(request), std::move(then), world_.any_options(dice));
   }
 
   // It may be one ahead of the latest.
@@ -152,11 +152,12 @@ class KeyValueWorkload final : public Workload {
   void hash(Dice& dice) {
     const store::Revision revision = dice.chance(50) ? 0 : recent_revision(dice, 3);
     const member::HashRequest request{revision, dice.chance(50)};
+    const auto check = [this](const Call& call, const member::Response& response) {
+      if (response.result) check_hash(*call.host, std::get<store::StateHash>(*response.result));
+    };
+    const CallOptions options = world_.any_options(dice);
     for (Host& host : world_.cluster.hosts()) {
-      if (!host.member) continue;
-      world_.send(host, request, [this](const Call& call, const member::Response& response) {
-        if (response.result) check_hash(*call.host, std::get<store::StateHash>(*response.result));
-      });
+      if (host.member) world_.send(host, request, check, options);
     }
   }
 
@@ -175,7 +176,7 @@ class KeyValueWorkload final : public Workload {
 
   // This makes every write in flight fail with an old auth revision.
   void change_roles(Dice& dice) {
-    const bool exists = world_.model().users().roles().contains("extra");
+    const bool exists = world_.model().auth().roles.contains("extra");
     using security::UsersRequest;
     send(member::AuthRequest{exists ? UsersRequest(security::DeleteRole{"extra"})
                                     : UsersRequest(security::AddRole{"extra"})},

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "member_sim/authorization_check.h"
 #include "member_sim/request_words.h"
 #include "member_sim/workloads.h"
 
@@ -22,6 +23,10 @@ using store::LeaseId;
 constexpr Millis checkpoint_period{2000};
 // From the end of a lease's time until its revocation is applied, in a healthy cluster.
 constexpr Millis revocation_delay{1500};
+// A leader responds to a renewal within this time, or never.
+constexpr Millis max_renewal_wait{6000};
+// A longer lease would outlast the recovery, so its client revokes it.
+constexpr std::int64_t max_abandoned_ttl = 10;
 
 // What is known about the timer of one of the model's leases.
 struct Timer {
@@ -40,7 +45,9 @@ class LeaseWorkload final : public Workload {
       const auto* const request = std::get_if<member::LeaderRequest>(&message);
       const auto* const query =
           request != nullptr ? std::get_if<member::QueryLease>(&request->operation) : nullptr;
-      if (query != nullptr && query->renew) touch(query->lease);
+      if (query != nullptr && query->renew) {
+        touch_if_permitted(*query, world_.now() + max_renewal_wait);
+      }
     });
     world.clients.observer = [this](const Call& call, const member::Response& response) {
       observe(call, response);
@@ -54,12 +61,14 @@ class LeaseWorkload final : public Workload {
     const LeaseId lease = world_.any_lease(dice);
     Host& host = world_.any_host(dice);
     if (lease == 0) return;
+    CallOptions options = world_.any_options(dice);
+    options.context.credentials = world_.any_caller(dice, 60);
     if (action == Action::renew_lease) {
-      world_.send(host, member::KeepAliveRequest{lease}, {}, World::any_options(dice));
+      world_.send(host, member::KeepAliveRequest{lease}, {}, options);
     } else if (action == Action::query_lease) {
-      world_.send(host, member::TimeToLiveRequest{lease, dice.chance(50)});
+      world_.send(host, member::TimeToLiveRequest{lease, dice.chance(50)}, {}, options);
     } else {
-      revoke(host, lease, dice);
+      revoke(host, lease, options, dice);
     }
   }
 
@@ -68,6 +77,7 @@ class LeaseWorkload final : public Workload {
     for (std::size_t i = 0; i < leases.size(); ++i) {
       if (!leases[i].revocation) {
         check_expiry(leases[i], timer(i));
+        if (world_.ending() && leases[i].ttl > max_abandoned_ttl) clean_up(leases[i].id);
       } else if (!std::exchange(timer(i).ended, true)) {
         ++(leases[i].revocation->expired ? world_.report.coverage["leases expired"]
                                          : world_.report.coverage["leases revoked"]);
@@ -91,18 +101,20 @@ class LeaseWorkload final : public Workload {
     const Millis renew_for = dice.chance(60) ? any_millis(dice, 500, 8000) : Millis(0);
     const std::string key = dice.chance(70) ? world_.any_key(dice) : "";
     Host& host = world_.any_host(dice);
-    world_.note("{} at {}{}, and renew it for {}", describe(member::WriteRequest{request}),
-                host.name, key.empty() ? "" : ", attach " + key, in_seconds(renew_for));
-    const auto use = [this, key, renew_for, dice](const Call& call,
-                                                  const member::Response& response) {
+    // Root attaches the key, so the lease's user may lose the permission to renew it.
+    const CallOptions options{{world_.any_caller(dice, 50)}};
+    world_.note("as {}, {} at {}{}, and renew it for {}", describe(options.context.credentials),
+                describe(member::WriteRequest{request}), host.name,
+                key.empty() ? "" : ", attach " + key, in_seconds(renew_for));
+    const auto use = [=, this](const Call& call, const member::Response& response) {
       if (!response.result) return;
       const store::LeaseGrantResponse& lease = granted_in(response);
       if (!key.empty()) {
         world_.clients.send(*call.host, member::WriteRequest{store::Put{key, "leased", lease.id}});
       }
-      keep_alive(world_, lease, world_.now() + renew_for, dice);
+      keep_alive(world_, lease, world_.now() + renew_for, dice, options);
     };
-    world_.clients.send(host, member::WriteRequest{request}, use);
+    world_.clients.send(host, member::WriteRequest{request}, use, options);
   }
 
   // The leader's revocation of the first lease must not end the second.
@@ -127,17 +139,30 @@ class LeaseWorkload final : public Workload {
   }
 
   // Renewals that race with the revocation must not appear to follow it.
-  void revoke(Host& host, LeaseId lease, Dice& dice) {
-    world_.send(host, member::WriteRequest{store::LeaseRevoke{lease}});
+  void revoke(Host& host, LeaseId lease, const CallOptions& options, Dice& dice) {
+    world_.send(host, member::WriteRequest{store::LeaseRevoke{lease}}, {}, options);
     for (Host& other : world_.cluster.hosts()) {
       if (dice.chance(60) && other.member) world_.send(other, member::KeepAliveRequest{lease});
     }
   }
 
+  void clean_up(LeaseId id) {
+    Host* const leader = world_.cluster.leader();
+    if (leader == nullptr || std::exchange(cleaning_, true)) return;
+    world_.clients.send(*leader, member::WriteRequest{store::LeaseRevoke{id}},
+                        [this](const Call&, const member::Response&) { cleaning_ = false; });
+  }
+
   // Sees the responses of all workloads.
   void observe(const Call& call, const member::Response& response) {
     if (const auto* const renewal = std::get_if<member::KeepAliveRequest>(&call.request)) {
-      touch(renewal->lease);
+      // A renewal without permission must not extend the lease.
+      if (model_can_decide(world_.model(), {call.host_position}, call.options.context.credentials,
+                           call.request, std::nullopt)) {
+        touch(renewal->lease);
+      } else {
+        world_.count("renewals denied");
+      }
       if (response.result) check_status(call, response, renewal->lease, /*missing=*/0);
     } else if (const auto* const query = std::get_if<member::TimeToLiveRequest>(&call.request)) {
       if (response.result) check_status(call, response, query->lease, /*missing=*/-1);
@@ -257,6 +282,16 @@ class LeaseWorkload final : public Workload {
                 lease.ttl);
   }
 
+  // The leader decides later, when the caller may have gained the permission.
+  void touch_if_permitted(const member::QueryLease& query, Millis until) {
+    const Model& model = world_.model();
+    const Requirement requirement =
+        requirement_of(store::LeaseRevoke{query.lease}, model.keys_at(model.revision()));
+    if (!model.auth().authorize(query.caller, requirement)) return touch(query.lease);
+    if (world_.now() >= until) return;
+    world_.cluster.after(poll_interval, [=, this] { touch_if_permitted(query, until); });
+  }
+
   void touch(LeaseId id) {
     const auto index = world_.model().live_lease(id);
     if (!index) return;
@@ -271,6 +306,7 @@ class LeaseWorkload final : public Workload {
 
   std::set<LeaseId>& issued_;
   std::vector<Timer> timers_;  // in the order of Model::leases()
+  bool cleaning_ = false;
 };
 
 }  // namespace
@@ -280,14 +316,15 @@ const store::LeaseGrantResponse& granted_in(const member::Response& response) {
 }
 
 // Late renewals race with the checkpoints and with the expiry.
-void keep_alive(World& world, const store::LeaseGrantResponse& lease, Millis until, Dice dice) {
+void keep_alive(World& world, const store::LeaseGrantResponse& lease, Millis until, Dice dice,
+                const CallOptions& options) {
   const auto percent_of_ttl =
       static_cast<std::int64_t>(dice.chance(60) ? 33 : dice.number(45, 105));
   world.cluster.after(
-      Millis(lease.ttl * 10 * percent_of_ttl), [&world, lease, until, dice]() mutable {
+      Millis(lease.ttl * 10 * percent_of_ttl), [&world, lease, until, dice, options]() mutable {
         if (world.now() > until || world.ending()) return;
-        world.clients.send(world.any_host(dice), member::KeepAliveRequest{lease.id});
-        keep_alive(world, lease, until, dice);
+        world.clients.send(world.any_host(dice), member::KeepAliveRequest{lease.id}, {}, options);
+        keep_alive(world, lease, until, dice, options);
       });
 }
 

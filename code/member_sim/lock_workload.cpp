@@ -85,20 +85,24 @@ class LockWorkload final : public Workload {
     const auto cancel_after = dice.chance(25)
                                   ? std::optional(any_millis(dice, 0, dice.chance(50) ? 40 : 2000))
                                   : std::nullopt;
-    world_.note("take {} at {} for {}, with a lease of {} s{}", queue, host.name,
-                in_seconds(hold_for), grant.ttl,
+    const bool has_lease = dice.chance(90);
+    world_.note("take {} at {} for {}, with {}{}", queue, host.name, in_seconds(hold_for),
+                has_lease ? fmt::format("a lease of {} s", grant.ttl) : "no lease",
                 cancel_after ? ", but cancel after " + in_seconds(*cancel_after) : "");
-    const auto wait = [=, this](const Call& call, const member::Response& response) {
-      if (!response.result) return;
-      const store::LeaseGrantResponse& lease = granted_in(response);
-      keep_alive(world_, lease, world_.now() + renew_for, dice);
+    const auto wait = [=, this, &host](store::LeaseId lease) {
       Contender& contender = contenders_.emplace_back(
-          Contender{{call.host, call.host->incarnation}, {queue, "first", lease.id}, hold_for});
+          Contender{{&host, host.incarnation}, {queue, "first", lease}, hold_for});
       start_waiting(contender);
-      if (cancel_after)
-        world_.cluster.after(*cancel_after, [this, &contender] { cancel(contender); });
+      if (!cancel_after) return;
+      world_.cluster.after(*cancel_after, [this, &contender] { cancel(contender); });
     };
-    world_.clients.send(host, member::WriteRequest{grant}, wait);
+    if (!has_lease) return wait(0);
+    const auto granted = [=, this](const Call&, const member::Response& response) {
+      if (!response.result) return;
+      keep_alive(world_, granted_in(response), world_.now() + renew_for, dice);
+      wait(granted_in(response).id);
+    };
+    world_.clients.send(host, member::WriteRequest{grant}, granted);
   }
 
   void start_waiting(Contender& contender) {
@@ -128,6 +132,7 @@ class LockWorkload final : public Workload {
       if (result.error() == store::Error::canceled) world_.count("lock waits canceled");
       return;
     }
+    if (contender.place.lease == 0) contender.place.lease = result->place.lease;
     const Revision revision = result->header.revision;
     const std::string key = contender.place.key();
     if (result->revision == 0) {
@@ -179,6 +184,16 @@ class LockWorkload final : public Workload {
       client.observer =
           member::ElectionObserver::start(member, client.queue, CallOptions().context, sink);
     });
+    if (dice.chance(70)) return;
+    world_.cluster.after(any_millis(dice, 0, 4000), [this, &client] { stop(client); });
+  }
+
+  void stop(QueueObserver& client) {
+    if (!client.active()) return;
+    world_.cluster.input(*client.host, [&client](member::Member&) {
+      client.finished = true;
+      client.observer->stop();
+    });
   }
 
   void read_next(QueueObserver& client) {
@@ -192,6 +207,7 @@ class LockWorkload final : public Workload {
       world_.fail(Guarantee::election_order, "The observer at {} received {} at revision {}, {}.",
                   client.host->name, describe(leader), revision, why);
     };
+    if (client.finished) return wrong("after it had stopped");
     const store::KeyValue* const expected = first_in(client.queue, revision);
     if (expected == nullptr || *expected != leader) return wrong("which did not lead then");
     if (revision <= client.revision || leader == client.leader) return wrong("which is not new");

@@ -9,7 +9,7 @@ target_link_libraries(raft-member-simulation PUBLIC raft-store raft-traces Threa
 
 set(switchable_sources ${MEMBER_SOURCES})
 foreach(name coordination/change_queue coordination/forwarding member/cluster member/compactor
-    member/lessor member/request_path member/watch_dispatcher)
+    member/lessor member/member_change member/request_path member/watch_dispatcher security/guard)
   set(source ${CMAKE_CURRENT_SOURCE_DIR}/${name}.cpp)
   set(copy ${CMAKE_CURRENT_BINARY_DIR}/generated/member_sim/${name}.cpp)
   add_custom_command(OUTPUT ${copy}

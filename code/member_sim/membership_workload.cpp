@@ -2,15 +2,12 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
-#include <variant>
 #include <vector>
 
-#include "member_sim/committed_members.h"
+#include "member_sim/disk_replacement.h"
 #include "member_sim/workloads.h"
 
 namespace raft::member_sim {
@@ -19,8 +16,6 @@ namespace {
 using member::AddressBook;
 using member::MemberChange;
 
-// Each change can hold up the next for an election timeout.
-constexpr unsigned max_changes_in_flight = 2;
 constexpr int rotations = 6;
 // A leader's probe cannot have reached a host that has been down for this long.
 constexpr Millis certainly_down{1500};
@@ -28,7 +23,6 @@ constexpr Millis certainly_down{1500};
 class MembershipWorkload final : public Workload {
  public:
   explicit MembershipWorkload(World& world) : Workload(world) {
-    for (const Host& host : world.cluster.hosts()) added_.insert(host.id);
     world.cluster.hooks.voters_changed = [this](const Host& leader, ServerSet old_voters) {
       check_quorum(leader, old_voters);
     };
@@ -46,10 +40,11 @@ class MembershipWorkload final : public Workload {
       rotate_leaders(rotations, dice);
     }
     if (action == Action::interrupt_change) return interrupt_change(dice);
+    if (action == Action::erase_disk) return replacement_.start(dice);
     if (action < Action::add_member || action > Action::change_member) return;
     Host& host = world_.any_host(dice);
     const std::vector<AddressBook::Entry> members = members_at(host);
-    if (members.empty() || in_flight_ >= max_changes_in_flight) return;
+    if (members.empty() || client_.busy()) return;
     if (action == Action::add_member) {
       if (members.size() < 6) add(host, dice);
     } else if (action == Action::remove_member) {
@@ -63,6 +58,7 @@ class MembershipWorkload final : public Workload {
     for (Host& host : world_.cluster.hosts()) committed_.check_address_book(host);
     move_members();
     start_members();
+    replacement_.poll();
     if (world_.ending()) stop_orphans();
   }
 
@@ -80,27 +76,11 @@ class MembershipWorkload final : public Workload {
       }
     }
     for (const Host& host : world_.cluster.hosts()) {
-      if (host.member && !current.everyone().contains(host.slot())) {
+      if (host.member && !host.is_in(current)) {
         return host.name + " has not noticed its removal";
       }
     }
     return std::nullopt;
-  }
-
-  void finish() override {
-    std::set<std::uint64_t> present;
-    for (const AddressBook::Entry& entry : members_at(*world_.cluster.leader())) {
-      present.insert(entry.id);
-      if (removed_.contains(entry.id) || rejected_urls_.contains(entry.peer_urls.at(0))) {
-        world_.fail(Guarantee::membership_results,
-                    "{} is a member, although it was removed or its address was rejected.",
-                    to_string(entry.seat));
-      }
-    }
-    for (const std::uint64_t id : added_) {
-      if (present.contains(id) || removals_[id] > 0) continue;
-      world_.fail(Guarantee::membership_results, "Member {:x} is gone, and was not removed.", id);
-    }
   }
 
  private:
@@ -164,7 +144,9 @@ class MembershipWorkload final : public Workload {
   void interrupt_change(Dice& dice) {
     Host* const leader = world_.cluster.leader();
     const Millis duration = any_millis(dice, 1500, 4000);
-    if (leader == nullptr || in_flight_ > 0 || world_.now() + duration > world_.plan.length) return;
+    if (leader == nullptr || client_.in_flight() > 0 ||
+        world_.now() + duration > world_.plan.length)
+      return;
     const std::vector<AddressBook::Entry> members = members_at(*leader);
     if (members.size() < 3 || members.size() > 5) return;
     if (dice.chance(60)) {
@@ -196,17 +178,58 @@ class MembershipWorkload final : public Workload {
     // The next leader gives the same slot to another member. Only a learner can be added now.
     world_.cluster.after(Millis(1400), [this, &leader, dice]() mutable {
       Host& host = world_.leader_or_any(dice, 100);
-      if (&host == &leader || in_flight_ >= max_changes_in_flight || world_.ending()) return;
-      send(host, {MemberChange::Kind::add, {.peer_urls = {new_url()}, .stays_learner = true}});
+      if (&host == &leader || client_.busy() || world_.ending()) return;
+      client_.send(host, addition(/*learner=*/true));
     });
   }
 
-  std::string new_url() { return fmt::format("http://member-{}:2380", ++last_url_); }
+  MemberChange addition(bool learner) {
+    return {MemberChange::Kind::add, {.peer_urls = {client_.new_url()}, .stays_learner = learner}};
+  }
 
   void add(Host& host, Dice& dice) {
-    const bool learner = dice.chance(35);
-    world_.note("add a {} at {}", learner ? "learner" : "voter", host.name);
-    send(host, {MemberChange::Kind::add, {.peer_urls = {new_url()}, .stays_learner = learner}});
+    const bool learner = dice.chance(45);
+    const bool promotes = learner && dice.chance(70);
+    world_.note("add a {} at {}{}", learner ? "learner" : "voter", host.name,
+                promotes ? ", and promote it as soon as possible" : "");
+    const CallOptions options{{world_.any_caller(dice, 20)}};
+    const auto added = [this, promotes, dice](std::optional<std::uint64_t> id) {
+      if (id && promotes) promote_soon(*id, dice);
+    };
+    client_.send(host, addition(learner), added, options);
+  }
+
+  // Each attempt races with the learner's start.
+  void promote_soon(std::uint64_t id, Dice dice) {
+    const Millis delay = any_millis(dice, 50, 800);
+    world_.cluster.after(delay, [this, id, dice]() mutable {
+      Host* const learner = world_.cluster.find(id);
+      if (world_.ending() || client_.busy()) return;
+      if (learner != nullptr) {
+        if (!committed_.configuration().learners.contains(learner->slot())) return;
+        if (dice.chance(50)) stall(*learner, dice);
+      }
+      Host& host = world_.any_host(dice);
+      client_.send(host, {MemberChange::Kind::promote, {.id = id}},
+                   [this, id, dice](std::optional<std::uint64_t> promoted) {
+                     if (!promoted) promote_soon(id, dice);
+                   });
+    });
+  }
+
+  // The learner may pass the leader's health check, and then fail to store the latest writes.
+  void stall(Host& learner, Dice& dice) {
+    const Millis duration = any_millis(dice, 500, 1500);
+    if (world_.now() + duration + Millis(50) > world_.plan.length) return;
+    for (int i = 0; i < 4; ++i) {
+      Host& host = world_.leader_or_any(dice, 100);
+      world_.cluster.after(any_millis(dice, 0, 40), [this, &host] {
+        world_.clients.send(host, member::WriteRequest{store::DeleteRange{"k0"}});
+      });
+    }
+    world_.cluster.after(any_millis(dice, 0, 40), [this, &learner, duration] {
+      world_.cluster.slow_disk(learner, duration, duration);
+    });
   }
 
   void remove(Host& host, const std::vector<AddressBook::Entry>& members, Dice& dice) {
@@ -215,17 +238,22 @@ class MembershipWorkload final : public Workload {
         std::ranges::find(members, host.member->status().leader, &AddressBook::Entry::id);
     if (dice.chance(30) && leader != members.end()) target = &*leader;
     if (members.size() <= 2 && dice.chance(80)) return;
-    const auto request = [this, &host, id = target->id] {
-      if (in_flight_ >= max_changes_in_flight) return;
-      ++removals_[id];
-      send(host, {MemberChange::Kind::remove, {.id = id}});
+    const bool replaces = dice.chance(30);
+    const char* const verb = replaces ? "replace" : "remove";
+    const auto request = [this, &host, replaces, id = target->id] {
+      if (client_.busy()) return;
+      // The old member may still be running when a new one gets its slot.
+      const auto removed = [this, &host, replaces](std::optional<std::uint64_t> done) {
+        if (done && replaces && !world_.ending()) client_.send(host, addition(/*learner=*/false));
+      };
+      client_.send(host, {MemberChange::Kind::remove, {.id = id}}, removed);
     };
     Host& victim = world_.any_host(dice);
     if (!dice.chance(30) || &victim == &host || world_.now() + Millis(3000) > world_.plan.length) {
-      world_.note("remove {} at {}", to_string(target->seat), host.name);
+      world_.note("{} {} at {}", verb, to_string(target->seat), host.name);
       return request();
     }
-    world_.note("kill {} for 3 s, and after 2 s remove {} at {}", victim.name,
+    world_.note("kill {} for 3 s, and after 2 s {} {} at {}", victim.name, verb,
                 to_string(target->seat), host.name);
     world_.cluster.crash(victim, false);
     world_.cluster.after(Millis(2000), request);
@@ -240,56 +268,23 @@ class MembershipWorkload final : public Workload {
     }
     if (dice.chance(learners.empty() ? 20 : 80)) {
       world_.note("promote {} at {}", to_string(target->seat), host.name);
-      send(host, {MemberChange::Kind::promote, {.id = target->id}});
+      client_.send(host, {MemberChange::Kind::promote, {.id = target->id}});
     } else {
       world_.note("change the address of {} at {}", to_string(target->seat), host.name);
-      send(host, {MemberChange::Kind::update, {.peer_urls = {new_url()}, .id = target->id}});
-    }
-  }
-
-  void send(Host& host, const MemberChange& change) {
-    ++in_flight_;
-    const Host* const leader = world_.cluster.leader();
-    const bool of_leader = leader != nullptr && leader->id == change.member.id;
-    const auto done = [=, this](const Call& call, const member::Response& response) {
-      --in_flight_;
-      if (response.result) {
-        const std::uint64_t id = std::get<MemberId>(*response.result).value;
-        return accepted(*call.host, change.kind, id, of_leader);
-      }
-      const store::Error error = response.result.error();
-      if (error == store::Error::unhealthy) world_.count("changes rejected as unhealthy");
-      if (is_ambiguous(error)) return;
-      if (change.kind == MemberChange::Kind::remove) --removals_[change.member.id];
-      rejected_urls_.insert(change.member.peer_urls.begin(), change.member.peer_urls.end());
-    };
-    world_.clients.send(host, member::MemberChangeRequest{change}, done);
-  }
-
-  void accepted(const Host& host, MemberChange::Kind kind, std::uint64_t id, bool of_leader) {
-    if (kind == MemberChange::Kind::add) {
-      world_.count("members added");
-      added_.insert(id);
-    } else if (kind == MemberChange::Kind::remove) {
-      world_.count("members removed");
-      if (of_leader) world_.count("leaders removed");
-      removed_.insert(id);
-    } else if (kind == MemberChange::Kind::promote) {
-      world_.count("members promoted");
-      const Configuration& current = host.member->configuration();
-      for (const ServerId learner : current.learners) {
-        if (current.roster.holder(learner).value != id) continue;
-        world_.fail(Guarantee::membership_results, "{} promoted {}, which is still a learner.",
-                    host.name, to_string(learner));
-      }
+      const AddressBook::Entry& other = members[dice.number(0, 59) % members.size()];
+      const bool conflicts = &other != target && dice.chance(15);
+      const std::string url = conflicts ? other.peer_urls.at(0) : client_.new_url();
+      client_.send(host, {MemberChange::Kind::update, {.peer_urls = {url}, .id = target->id}});
     }
   }
 
   void check_quorum(const Host& leader, ServerSet old_voters) {
     const Millis long_ago = world_.now() - certainly_down;
     if (leader.sound_since() > long_ago) return;
+    const Roster& roster = leader.member->configuration().roster;
     ServerSet up;
     for (const Host& host : world_.cluster.hosts()) {
+      if (host.removed || roster.holder(host.slot()).value != host.id) continue;
       if (host.member || host.changed_at > long_ago) up.add(host.slot());
     }
     const auto has_quorum = [&](ServerSet voters) {
@@ -311,7 +306,8 @@ class MembershipWorkload final : public Workload {
     const auto moved = [this](const Call&, const member::Response& response) {
       if (response.result) world_.count("leader transfers");
     };
-    world_.clients.send(from, member::MoveLeaderRequest{to->id}, moved);
+    world_.clients.send(from, member::MoveLeaderRequest{to->id}, moved,
+                        {{world_.any_caller(dice, is_step ? 20 : 0)}});
   }
 
   // Terms that are shorter than a lease must still use it up.
@@ -323,18 +319,14 @@ class MembershipWorkload final : public Workload {
   }
 
   CommittedMembers committed_{world_};
+  MembershipClient client_{world_, committed_};
+  DiskReplacement replacement_{world_, committed_, client_};
   std::optional<Interruption> interruption_;
   Dice dice_{world_.plan.seed + 1};  // for joins, which are not steps of the plan
   Host* via_ = nullptr;              // of the join in flight
   std::uint64_t via_incarnation_ = 0;
   bool joining_ = false;
   bool rotating_ = false;
-  unsigned in_flight_ = 0;
-  unsigned last_url_ = 0;
-  std::set<std::uint64_t> added_;          // the founders, and acknowledged additions
-  std::set<std::uint64_t> removed_;        // acknowledged
-  std::map<std::uint64_t, int> removals_;  // that may have succeeded, by member ID
-  std::set<std::string> rejected_urls_;
 };
 
 }  // namespace

@@ -7,7 +7,7 @@
 #include <variant>
 
 #include "core/random.h"
-#include "security/guard.h"
+#include "member_sim/authorization_check.h"
 #include "store/encoding.h"
 #include "trace/cases.h"
 
@@ -100,11 +100,6 @@ bool has_put(const store::Operation& operation) {
 
 }  // namespace
 
-bool in_range(const std::string& key, const std::string& first, const std::string& range_end) {
-  if (range_end.empty()) return key == first;
-  return key >= first && (range_end == std::string(1, '\0') || key < range_end);
-}
-
 // Works on a copy of the keys, so that an error leaves nothing behind.
 class Model::Transaction {
  public:
@@ -181,24 +176,28 @@ class Model::Transaction {
 };
 
 store::Answer Model::apply(std::string_view command, Millis now) {
-  ++position_;
+  states_.push_back(states_.back());
   const auto [caller, bytes] = security::signed_in(command);
   if (security::about_users(bytes)) {
-    const auto before = users_.revision();
-    const auto done = users_.execute(caller, security::users_request_in(bytes).value());
-    if (!done) return std::unexpected(done.error());
-    if (users_.revision() != before) auth_changes_.push_back({position_, revision(), users_});
+    AuthModel changed = auth();
+    const Denial denial = changed.apply(caller, security::users_request_in(bytes).value());
+    if (denial) return std::unexpected(*denial);
+    states_.back().auth = std::move(changed);
     return store::Response{.revision = revision()};
   }
   const store::Request request = store::request_in(bytes).value();
-  // Only root uses leases in the simulation, so their keys do not matter.
-  const store::Leases no_leases;
-  if (const auto error = security::Guard(caller, users_, no_leases).objection_to(request)) {
-    return std::unexpected(*error);
+  if (auth().enabled) {
+    const Requirement requirement = requirement_of(request, keys_.back());
+    // As in etcd, only the keys of a transaction are checked, and it may have none.
+    const bool exempt =
+        std::holds_alternative<store::Txn>(request) && requirement.permissions.empty();
+    const Denial denial = auth().authorize(caller, requirement);
+    if (denial && !exempt) return std::unexpected(*denial);
   }
   store::Answer answer =
       execute(request, std::holds_alternative<security::TheCluster>(caller), now);
   written_at_.resize(keys_.size(), now);
+  states_.back().revision = revision();
   if (answer) answer->revision = revision();
   return answer;
 }
@@ -246,14 +245,14 @@ store::Answer Model::grant(store::LeaseGrant request) {
   if (live_lease(request.id)) return std::unexpected(Error::lease_exists);
   // The log format defines the ID of a grant that has none.
   if (request.id == 0) request.id = static_cast<store::LeaseId>(stirred(++chosen_ids_) << 1 >> 1);
-  leases_.push_back({request.id, request.ttl, position_});
+  leases_.push_back({request.id, request.ttl, position()});
   return store::Response{.body = store::LeaseGrantResponse{request.id, request.ttl}};
 }
 
 store::Answer Model::revoke(store::LeaseId id, bool by_leader, Millis now) {
   const auto lease = live_lease(id);
   if (!lease) return std::unexpected(Error::lease_not_found);
-  leases_[*lease].revocation = {position_, now, revision() + 1, by_leader};
+  leases_[*lease].revocation = {position(), now, revision() + 1, by_leader};
   store::Txn deletes;
   for (const auto& [key, kv] : keys_.back()) {
     if (kv->lease == id) deletes.success.push_back({store::DeleteRange{key}});
@@ -276,6 +275,16 @@ const std::vector<store::Event>& Model::events_at(Revision revision) const {
   return events_.at(static_cast<std::size_t>(revision));
 }
 
+std::size_t Model::position_of(Revision revision) const {
+  const auto found = std::ranges::lower_bound(states_, revision, {}, &State::revision);
+  return static_cast<std::size_t>(found - states_.begin());
+}
+
+bool Model::auth_disabled_since(std::size_t position) const {
+  return std::any_of(states_.begin() + static_cast<std::ptrdiff_t>(position), states_.end(),
+                     [](const State& state) { return !state.auth->enabled; });
+}
+
 std::optional<std::size_t> Model::live_lease(store::LeaseId id) const {
   for (std::size_t i = 0; i < leases_.size(); ++i) {
     if (leases_[i].id == id && !leases_[i].revocation) return i;
@@ -291,7 +300,7 @@ std::optional<std::string> Model::difference(const security::GuardedStore& state
   const store::Range everything{zero, zero};
   if (store.read(everything) != read(everything, revision())) return "keys";
   if (!std::ranges::equal(store.alarms(), alarms_)) return "alarms";
-  if (state.users() != users_) return "users or sessions";
+  if (AuthModel::of(state.users().state()) != auth()) return "users or sessions";
   if (store.leases().chosen() != chosen_ids_) return "count of lease IDs";
   std::map<store::LeaseId, std::int64_t> stored;
   std::map<store::LeaseId, std::int64_t> expected;

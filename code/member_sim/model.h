@@ -1,8 +1,7 @@
 #pragma once
 /// @file
 /// What etcd's API specifies, in the simplest possible form: a full copy of the keys for every
-/// revision. It shares no logic with the store or the member. Only users and roles come from the
-/// library.
+/// revision. It shares no logic with the store, the member or code/security/.
 
 #include <cstddef>
 #include <cstdint>
@@ -13,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "member_sim/auth_model.h"
 #include "member_sim/scheduler.h"
 #include "security/guarded_store.h"
 #include "store/responses.h"
@@ -47,11 +47,10 @@ class Model {
     Millis at{0};
   };
 
-  /// The users and roles after a change to them.
-  struct AuthChange {
-    std::size_t position = 0;
-    store::Revision revision = 0;  ///< the store's revision at the time
-    security::Users users = {};
+  /// What authorization depends on, at one position.
+  struct State {
+    store::Revision revision = 1;
+    Shared<AuthModel> auth = {};
   };
 
   /// Executes a command from the log.
@@ -59,7 +58,10 @@ class Model {
   /// The response of a store whose latest revision is `current`, and that was never compacted.
   store::Answer read(const store::Question& question, store::Revision current) const;
 
-  std::size_t position() const { return position_; }
+  std::size_t position() const { return states_.size() - 1; }
+  const State& state_at(std::size_t position) const { return states_.at(position); }
+  /// The first position that has this revision.
+  std::size_t position_of(store::Revision revision) const;
   store::Revision revision() const { return static_cast<store::Revision>(keys_.size()) - 1; }
   store::Revision compacted() const { return compacted_; }
   /// The keys after a revision, from 0 to revision().
@@ -76,8 +78,9 @@ class Model {
   /// The index in leases() of the lease that has this ID now.
   std::optional<std::size_t> live_lease(store::LeaseId id) const;
   const std::set<store::Alarm>& alarms() const { return alarms_; }
-  const security::Users& users() const { return users_; }
-  const std::vector<AuthChange>& auth_changes() const { return auth_changes_; }
+  const AuthModel& auth() const { return *states_.back().auth; }
+  /// Whether authentication has been off at any position from this one on.
+  bool auth_disabled_since(std::size_t position) const;
 
   /// Names a part of `state` that differs from the model, or returns nothing.
   std::optional<std::string> difference(const security::GuardedStore& state) const;
@@ -90,8 +93,8 @@ class Model {
   store::Answer grant(store::LeaseGrant request);
   store::Answer revoke(store::LeaseId id, bool by_leader, Millis now);
 
-  std::size_t position_ = 0;
-  std::vector<Keys> keys_ = std::vector<Keys>(2);  // by revision; a new store has revision 1
+  std::vector<State> states_ = std::vector<State>(1);  // by position
+  std::vector<Keys> keys_ = std::vector<Keys>(2);      // by revision; a new store has revision 1
   std::vector<std::vector<store::Event>> events_ = std::vector<std::vector<store::Event>>(2);
   std::vector<Millis> written_at_ = std::vector<Millis>(2);
   store::Revision compacted_ = 0;
@@ -99,11 +102,6 @@ class Model {
   std::vector<Lease> leases_;
   std::uint64_t chosen_ids_ = 0;
   std::set<store::Alarm> alarms_;
-  security::Users users_;
-  std::vector<AuthChange> auth_changes_;
 };
-
-/// Whether a key is in the range that a request's `key` and `range_end` name.
-bool in_range(const std::string& key, const std::string& first, const std::string& range_end);
 
 }  // namespace raft::member_sim

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <initializer_list>
 
 #include "campaign/dice.h"
 
@@ -28,6 +27,7 @@ constexpr auto frequencies = std::to_array<Frequency>({
     {Action::hash, 40, 20},
     {Action::disarm, 100, 10},
     {Action::change_roles, 60, 60},
+    {Action::invalid_request, 30, 30},
     {Action::watch, 80, 30},
     {Action::reconnect_watch, 60, 25},
     {Action::cancel_watch, 50, 10},
@@ -41,6 +41,8 @@ constexpr auto frequencies = std::to_array<Frequency>({
     {Action::observe, 30, 8},
     {Action::log_in, 90, 12},
     {Action::change_permissions, 80, 60},
+    {Action::change_users, 50, 90},
+    {Action::inspect, 50, 60},
     {Action::limited_request, 80, 200},
     {Action::add_member, 35, 7},
     {Action::remove_member, 35, 7},
@@ -48,6 +50,8 @@ constexpr auto frequencies = std::to_array<Frequency>({
     {Action::interrupt_change, 25, 8},
     {Action::move_leader, 30, 10},
     {Action::rotate_leaders, 6, 1},
+    {Action::erase_disk, 15, 4},
+    {Action::fail_disk, 15, 8},
     {Action::crash, 55, 12},
     {Action::shut_down, 25, 6},
     {Action::blackout, 15, 4},
@@ -60,11 +64,6 @@ constexpr auto frequencies = std::to_array<Frequency>({
     {Action::change_clock, 40, 15},
 });
 
-template <class Number>
-Number one_of(Dice& dice, std::initializer_list<Number> choices) {
-  return choices.begin()[dice.number(0, choices.size() - 1)];
-}
-
 void vary_raft(Dice& dice, member::Settings& settings) {
   Setup& raft = settings.raft;
   if (dice.chance(30)) {
@@ -74,7 +73,7 @@ void vary_raft(Dice& dice, member::Settings& settings) {
   }
   raft.entries_per_snapshot = one_of<std::uint64_t>(dice, {0, 3, 10, 10, 30, 100});
   raft.entries_kept = one_of<std::uint32_t>(dice, {0, 2, 10, 50});
-  raft.bytes_per_piece = one_of<std::uint32_t>(dice, {1024, 4096, 65'536});
+  raft.bytes_per_piece = one_of<std::uint32_t>(dice, {256, 4096, 65'536});
   raft.entries_per_message = one_of<std::uint32_t>(dice, {1, 4, 1024, 1024});
   if (dice.chance(10)) raft.limits.entries_uncommitted = dice.number(3, 10);
   settings.log.segment_size = one_of<std::uint64_t>(dice, {2048, 8192, 16'384});
@@ -90,6 +89,10 @@ void vary_member(Dice& dice, member::Settings& settings) {
   if (dice.chance(10)) settings.quota_bytes = dice.number(1000, 4000);
   if (dice.chance(10)) settings.max_response_bytes = dice.number(400, 800);
   if (dice.chance(5)) settings.max_pending_bytes = dice.number(100, 1000);
+  settings.max_request_bytes = 16'384;
+  settings.max_leases_per_poll = one_of<std::size_t>(dice, {1, 1000, 1000});
+  settings.max_watch_batch_bytes = one_of<std::size_t>(dice, {1, 100, 500, 1 << 20});
+  if (dice.chance(20)) settings.watch_buffers = {dice.number(1, 1000), dice.number(1, 2000)};
 }
 
 void vary_auto_compaction(Dice& dice, member::AutoCompaction& settings) {
@@ -149,8 +152,11 @@ Plan generate_plan(std::uint64_t seed) {
   plan.cluster.max_turn_delay = Millis(one_of(dice, {0, 1, 4}));
   vary_raft(dice, plan.cluster.member);
   vary_member(dice, plan.cluster.member);
+  if (dice.chance(35)) {
+    plan.cluster.member.max_slots = plan.cluster.members + one_of(dice, {0u, 1u, 1u});
+  }
   plan.keys = static_cast<unsigned>(dice.number(2, 10));
-  plan.auth = dice.chance(25);
+  plan.auth = dice.chance(30);
   plan.max_drift = one_of<std::uint64_t>(dice, {0, 20, 100});
   plan.length = std::chrono::seconds(one_of(dice, {5, 8, 12, 12, 18, 28}));
   add_steps(dice, plan);
@@ -162,12 +168,14 @@ std::string describe_settings(const Plan& plan) {
   const member::Settings& member = plan.cluster.member;
   const std::uint64_t entries = member.raft.entries_per_snapshot;
   return fmt::format(
-      "  members: {}; authentication: {}; entries between snapshots: {}\n"
+      "  members: {}; slots: {}; authentication: {}; entries between snapshots: {}\n"
       "  quota: {} bytes; response limit: {} bytes; token TTL: {} s\n"
+      "  watch batches: {} bytes; watch buffers: {} bytes per stream, {} in total\n"
       "  inline deletes: {} keys; inline reads: {} keys; faults end by {}\n{}",
-      plan.cluster.members, plan.auth ? "on" : "off",
+      plan.cluster.members, member.max_slots, plan.auth ? "on" : "off",
       entries == 0 ? "unlimited" : std::to_string(entries), member.quota_bytes,
-      member.max_response_bytes, member.token_ttl.count(), member.max_inline_deletes,
+      member.max_response_bytes, member.token_ttl.count(), member.max_watch_batch_bytes,
+      member.watch_buffers.per_stream, member.watch_buffers.total, member.max_inline_deletes,
       member.max_inline_reads, in_seconds(plan.length),
       describe_auto_compaction(member.auto_compaction));
 }

@@ -3,6 +3,7 @@
 /// The input of a run: settings, and a schedule of client operations and faults.
 
 #include <cstdint>
+#include <initializer_list>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,7 @@ enum class Action : std::uint8_t {
   hash,
   disarm,
   change_roles,
+  invalid_request,
   watch,
   reconnect_watch,
   cancel_watch,
@@ -32,6 +34,8 @@ enum class Action : std::uint8_t {
   observe,
   log_in,
   change_permissions,
+  change_users,
+  inspect,
   limited_request,
   add_member,
   remove_member,
@@ -39,6 +43,8 @@ enum class Action : std::uint8_t {
   interrupt_change,
   move_leader,
   rotate_leaders,
+  erase_disk,
+  fail_disk,
   backup,
   restore,
   crash,
@@ -74,6 +80,12 @@ struct Plan {
 /// A random duration.
 inline Millis any_millis(Dice& dice, std::uint64_t low, std::uint64_t high) {
   return Millis(dice.number(low, high));
+}
+
+/// One of the choices, each with the same probability.
+template <class Choice>
+Choice one_of(Dice& dice, std::initializer_list<Choice> choices) {
+  return choices.begin()[dice.number(0, choices.size() - 1)];
 }
 
 /// The same seed always gives the same plan.

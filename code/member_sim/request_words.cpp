@@ -22,7 +22,9 @@ struct Words {
   }
 
   std::string operator()(const store::Put& put) const {
-    return "put " + put.key + (put.ignore_value ? "" : "=" + put.value) +
+    const std::string value =
+        put.value.size() > 100 ? fmt::format("({} bytes)", put.value.size()) : put.value;
+    return "put " + put.key + (put.ignore_value ? "" : "=" + value) +
            (put.lease == 0 ? "" : " with " + describe_lease(put.lease));
   }
   std::string operator()(const store::DeleteRange& request) const {
@@ -68,11 +70,18 @@ struct Words {
     return (read.serializable ? "serializable " : "") + std::visit(*this, read.question);
   }
   std::string operator()(const member::AuthRequest& auth) const {
+    if (const auto* const grant = std::get_if<security::GrantPermission>(&auth.request)) {
+      constexpr std::array verbs{"read", "write", "read and write"};
+      const auto& [access, key, range_end] = grant->permission;
+      return fmt::format("let role {} {} {}", grant->role,
+                         verbs.at(static_cast<std::size_t>(access)), describe_keys(key, range_end));
+    }
     return security::command_in_words(
         security::signed_by(security::Nobody{}, security::encoded(auth.request)));
   }
   std::string operator()(const member::LoginRequest& login) const {
-    return "log in with " + login.token_hash;
+    return fmt::format("log in as {} with {}", login.user.user,
+                       login.token_hash.empty() ? "a JWT" : login.token_hash);
   }
   std::string operator()(const member::KeepAliveRequest& request) const {
     return "renew " + describe_lease(request.lease);
@@ -92,7 +101,21 @@ struct Words {
   }
   std::string operator()(const member::HashRequest&) const { return "hash the keys"; }
   std::string operator()(const member::BackupRequest&) const { return "take a backup"; }
-  std::string operator()(const member::InspectRequest&) const { return "get the status"; }
+  std::string operator()(const member::InspectRequest& inspect) const {
+    constexpr std::array objects{"the health", "the status", "all users", "the live page",
+                                 "all leases", "the user ",  "the role "};
+    const bool has_name = inspect.privilege >= member::Privilege::root_or_user;
+    return fmt::format("get {}{}", objects.at(static_cast<std::size_t>(inspect.privilege)),
+                       has_name ? inspect.name : "");
+  }
+
+  std::string operator()(const member::Anonymous&) const { return "an anonymous client"; }
+  std::string operator()(const member::SimpleToken& token) const { return token.hash; }
+  std::string operator()(const member::SignedToken& token) const {
+    return token.user ? token.user->user + " with a JWT" : "a client with an expired JWT";
+  }
+  std::string operator()(const member::CommonName& certificate) const { return certificate.name; }
+  std::string operator()(const member::Internal&) const { return "a member"; }
 
   std::string operator()(const Shared<store::KeyValue>& kv) const { return describe(*kv); }
   std::string operator()(const store::Response& response) const {
@@ -136,6 +159,10 @@ std::string describe(const member::Response& response) {
                      lease != nullptr ? "TTL " + std::to_string(lease->ttl) : "ok");
 }
 
+std::string describe(const member::Credentials& credentials) {
+  return std::visit(Words{}, credentials);
+}
+
 std::string describe(const store::KeyValue& kv) {
   return fmt::format("{}@{}", kv.deleted() ? "delete " + kv.key : kv.key + "=" + kv.value,
                      kv.mod_revision);
@@ -143,7 +170,7 @@ std::string describe(const store::KeyValue& kv) {
 
 std::string describe_keys(const std::string& key, const std::string& range_end) {
   if (range_end.empty()) return key;
-  return key + ".." + (range_end.front() == '\0' ? "" : range_end);
+  return (key.starts_with('\0') ? "" : key) + ".." + (range_end.front() == '\0' ? "" : range_end);
 }
 
 std::string describe_lease(store::LeaseId id) {

@@ -13,6 +13,8 @@ std::string describe(const member::Request& request);
 /// "revision 9: k1=v7@9", or the error's message.
 std::string describe(const store::Answer& answer);
 std::string describe(const member::Response& response);
+/// "alice", "alice with a JWT" or "an anonymous client".
+std::string describe(const member::Credentials& credentials);
 /// "k1=v7@9", or "delete k1@9".
 std::string describe(const store::KeyValue& kv);
 /// "k1", or "k1..k5".

@@ -1,5 +1,6 @@
 #include "member_sim/run.h"
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <cstddef>
@@ -52,6 +53,7 @@ class Run {
       if (report_.failure) return;
       Dice dice(step.seed);
       if (step.action == Action::restore) restore();
+      if (step.action == Action::fail_disk) fail_disk(dice);
       inject_fault(world_->cluster, plan_, step.action, dice);
       for (const auto& workload : workloads_) workload->perform(step.action, dice);
     }
@@ -76,6 +78,7 @@ class Run {
     workloads_.push_back(lock_workload(world));
     workloads_.push_back(token_workload(world));
     workloads_.push_back(permission_workload(world));
+    workloads_.push_back(invalid_workload(world));
   }
 
   void restore() {
@@ -85,6 +88,14 @@ class Run {
     world_->count("restores");
     for (Host& host : world_->cluster.hosts()) world_->cluster.crash(host, false);
     start_cluster(world_->now(), *std::exchange(backup_, std::nullopt));
+  }
+
+  // The library's replicas do not run this fault, so it is not in faults.h.
+  void fail_disk(Dice& dice) {
+    Host& host = world_->leader_or_any(dice, 30);
+    const bool sync = dice.chance(50);
+    world_->note("fail the next {} on {}", sync ? "sync" : "write", host.name);
+    world_->cluster.fail_disk(host, sync, std::min(Millis(1000), plan_.length - world_->now()));
   }
 
   void run_to(Millis time) {
@@ -126,10 +137,10 @@ class Run {
 
   // There must be a leader.
   std::vector<Host*> members() {
-    const ServerSet slots = world_->cluster.leader()->member->configuration().everyone();
+    const Configuration& current = world_->cluster.leader()->member->configuration();
     std::vector<Host*> hosts;
     for (Host& host : world_->cluster.hosts()) {
-      if (host.member && slots.contains(host.slot())) hosts.push_back(&host);
+      if (host.member && host.is_in(current)) hosts.push_back(&host);
     }
     return hosts;
   }

@@ -17,6 +17,8 @@ namespace {
 
 // No input causes nearly this much work in a store of a simulation's size.
 constexpr unsigned max_turns_without_input = 2000;
+// After a disk error, the service manager starts the member again.
+constexpr Millis restart_delay{300};
 
 // Whether it returns on the connection that its query came from.
 bool is_reply(const Packet& packet) {
@@ -193,6 +195,18 @@ void SimulatedCluster::shut_down(Machine& machine) {
   });
 }
 
+void SimulatedCluster::fail_disk(Host& host, bool sync, Millis duration) {
+  host.disk.trouble.next_to_fail =
+      sync ? storage::kind_of_work<storage::Sync>() : storage::kind_of_work<storage::Write>();
+  after(duration, [&host] { host.disk.trouble.next_to_fail.reset(); });
+}
+
+void SimulatedCluster::erase_disk(Host& host) {
+  crash(host, /*power_failure=*/false);
+  host.disk = {};
+  host.removed = true;
+}
+
 void SimulatedCluster::disk_completed(Machine& machine, const storage::DiskCompletion& completion) {
   feed(host_of(machine)).disk_completed(completion);
 }
@@ -222,6 +236,10 @@ void SimulatedCluster::take_turn(Machine& machine) {
     member.stop_serving();
     member.deliver();
     host.removed = failure->permanent;
+    if (!host.removed) {
+      ++findings().coverage["disk errors"];
+      after(restart_delay, [this, &host] { start(host); });
+    }
     record(host, trace::Stopped{failure->reason});
     return stop(host);
   }

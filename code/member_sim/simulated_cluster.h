@@ -55,6 +55,10 @@ class SimulatedCluster : public Environment {
   /// `done` is not called if `via` crashes.
   void join(Host& via, std::uint64_t id, std::function<void()> done);
   void shut_down(Machine& machine) final;
+  /// The next write or sync within this time fails, which stops the member until it is restarted.
+  void fail_disk(Host& host, bool sync, Millis duration);
+  /// The member ends for good, because it may not start without its log.
+  void erase_disk(Host& host);
 
  private:
   class HostTracer;

@@ -1,6 +1,7 @@
 // Clients that log in with simple tokens, and the checks of when their tokens expire.
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
 #include <string>
 #include <utility>
@@ -23,6 +24,7 @@ struct Token {
     Millis answered{0};
   };
 
+  std::size_t position = 0;    // of the model, when its session was last seen
   bool stored = false;         // its session has been seen in the model
   bool ended = false;          // and has been removed
   Millis valid_until{0};       // at least
@@ -45,21 +47,24 @@ class TokenWorkload final : public Workload {
     const std::string hash = fmt::format("token-{:x}", dice.number(0, 0xffff'ffff));
     const Millis use_for = dice.chance(70) ? any_millis(dice, 1000, 10'000) : Millis(0);
     Host& host = world_.any_host(dice);
-    world_.note("log in at {}, and use {} for {}", host.name, hash, in_seconds(use_for));
+    const security::Recognised user{dice.chance(50) ? "root" : limited_user,
+                                    world_.model().auth().revision};
+    if (dice.chance(15)) return world_.send(host, member::LoginRequest{user});
+    world_.note("log in as {} at {}, and use {} for {}", user.user, host.name, hash,
+                in_seconds(use_for));
     tokens_[hash].valid_until = world_.now() + world_.at_least(ttl());
-    const security::Recognised root{"root", world_.model().users().revision()};
     const auto logged_in = [=, this](const Call&, const member::Response& response) {
       if (!response.result) return;
       world_.count("logins");
       use_after(Millis(0), hash, world_.now() + use_for, dice);
     };
-    world_.clients.send(host, member::LoginRequest{root, hash}, logged_in);
+    world_.clients.send(host, member::LoginRequest{user, hash}, logged_in, {{member::Anonymous{}}});
   }
 
   void poll() override {
     for (auto& [hash, token] : tokens_) {
       if (token.ended) continue;
-      if (world_.model().users().session(hash) != nullptr) {
+      if (world_.model().auth().sessions.contains(hash)) {
         check_session(hash, token);
       } else if (token.stored) {
         check_end(hash, token);
@@ -68,7 +73,7 @@ class TokenWorkload final : public Workload {
   }
 
   std::optional<std::string> unfinished() override {
-    const auto& sessions = world_.model().users().sessions();
+    const auto& sessions = world_.model().auth().sessions;
     return sessions.empty() ? std::nullopt
                             : std::optional(sessions.begin()->first + " has not expired");
   }
@@ -89,22 +94,17 @@ class TokenWorkload final : public Workload {
   }
 
   void use(const std::string& hash, Dice& dice) {
-    const bool had_ended = world_.model().users().session(hash) == nullptr;
     const member::ReadRequest read{store::Range{world_.any_key(dice)}, dice.chance(50)};
     const auto check = [=, this](const Call& call, const member::Response& response) {
       Token& token = tokens_[hash];
       token.touched = world_.now();
       if (response.result) {
         world_.count("token uses");
+        // A member does not look at tokens while authentication is off.
+        if (world_.model().auth_disabled_since(call.host_position)) return;
         token.uses.push_back({call.host, call.sent, world_.now()});
-        if (!had_ended || read.serializable) return;
-        world_.fail(Guarantee::token_expiry, "{} accepted {} after its session had ended.",
-                    call.host->name, hash);
       } else if (response.result.error() == store::Error::invalid_auth_token) {
         world_.count("expired tokens rejected");
-        if (world_.model().users().session(hash) == nullptr) return;
-        world_.fail(Guarantee::token_validity, "{} rejected {}, whose session exists.",
-                    call.host->name, hash);
       }
     };
     world_.clients.send(world_.any_host(dice), read, check, {{member::SimpleToken{hash}}});
@@ -113,6 +113,7 @@ class TokenWorkload final : public Workload {
   // A use renews the token only if its member can tell the leader.
   void check_session(const std::string& hash, Token& token) {
     const Millis now = world_.now();
+    token.position = world_.model().position();
     if (!std::exchange(token.stored, true)) token.touched = now;
     std::erase_if(token.uses, [&](const Token::Use& use) {
       if (now < use.answered + report_delay) return false;
@@ -130,7 +131,9 @@ class TokenWorkload final : public Workload {
   void check_end(const std::string& hash, Token& token) {
     world_.count("tokens expired");
     token.ended = true;
-    if (world_.now() >= token.valid_until) return;
+    if (world_.now() >= token.valid_until || world_.model().auth_disabled_since(token.position)) {
+      return;
+    }
     world_.fail(Guarantee::token_validity, "The leader ended {}, which was valid until {}.", hash,
                 in_seconds(token.valid_until));
   }

@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <array>
+#include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "member_sim/authorization_check.h"
 #include "member_sim/bugs.h"
 #include "member_sim/request_words.h"
 #include "member_sim/workloads.h"
@@ -27,9 +30,11 @@ struct Watch {
   bool sent = false;  // on the current connection
   bool created = false;
   bool canceling = false;
-  Revision seen = 0;       // Clients::seen_at() when it was sent
-  LogIndex applied = {};   // by the member when it was sent
-  Revision compacted = 0;  // by the member when it was created
+  Revision seen = 0;         // Clients::seen_at() when it was sent
+  LogIndex applied = {};     // by the member when it was sent
+  Revision compacted = 0;    // by the member when it was created
+  std::size_t position = 0;  // History::highest_position() of the member when it was sent
+  std::vector<store::Event> fragments = {};  // of a response that is incomplete
 };
 
 struct WatchClient {
@@ -38,6 +43,9 @@ struct WatchClient {
   std::uint64_t incarnation = 0;
   std::uint64_t connection = 0;  // counts them, so that late callbacks can be ignored
   store::StreamId stream = 0;    // 0 until the member has opened it
+  member::Credentials credentials = {};
+  // A rejection has no watch ID, so the client creates one watch at a time, as etcd's does.
+  std::optional<store::WatchId> creating = {};
   Millis read_delay{0};
   bool busy = false;  // it has not acknowledged its last responses
   bool must_reconnect = false;
@@ -87,6 +95,9 @@ class WatchWorkload final : public Workload {
         if (!watch.created || watch.canceling || !events_of(watch, latest).empty()) {
           return fmt::format("watch {} of {} still waits for a response", id, client.name);
         }
+        if (!can_decide(client, watch, world_.model().position(), std::nullopt)) {
+          return fmt::format("watch {} of {} is still open without permission", id, client.name);
+        }
         all_started = all_started && watch.request.start_revision <= latest;
       }
       if (client.awaits_progress && all_started) return client.name + " still waits for progress";
@@ -118,12 +129,14 @@ class WatchWorkload final : public Workload {
     client.host = &world_.any_host(dice);
     client.incarnation = client.host->incarnation;
     client.stream = 0;
+    client.creating.reset();
     client.busy = client.must_reconnect = client.awaits_progress = false;
     client.read_delay = dice.chance(30) ? any_millis(dice, 50, 1500) : Millis(0);
     std::erase_if(client.watches, [](const auto& entry) { return entry.second.canceling; });
     for (auto& [id, watch] : client.watches) {
       if (watch.created) world_.count("watches resumed");
       watch.sent = watch.created = false;
+      watch.fragments.clear();
     }
 
     const std::uint64_t connection = ++client.connection;
@@ -131,6 +144,10 @@ class WatchWorkload final : public Workload {
         [this, &client, connection](const member::Header&, std::vector<WatchResponse> responses) {
           if (client.connection == connection) receive(client, std::move(responses));
         }};
+    sink.on_unavailable = [this, &client, connection](store::Error) {
+      world_.count("watch streams ended by an outage");
+      if (client.connection == connection) client.must_reconnect = true;
+    };
     if (dice.chance(50)) {
       sink.on_leader_lost = [this, &client, connection] {
         world_.count("streams that lost their leader");
@@ -145,14 +162,19 @@ class WatchWorkload final : public Workload {
 
   void add_watch(WatchClient& client, Dice& dice) {
     if (client.watches.size() >= 3) return;
-    if (client.host == nullptr) connect(client, dice);
+    if (client.watches.empty()) {
+      client.credentials = world_.any_caller(dice, 50);
+      connect(client, dice);
+    }
     auto [key, range_end] = world_.any_keys(dice);
+    if (!range_end.empty() && dice.chance(5)) key.clear();
     store::WatchCreate request{.key = std::move(key),
                                .range_end = std::move(range_end),
                                .no_put = dice.chance(10),
                                .no_delete = dice.chance(10),
                                .prev_kv = dice.chance(50),
                                .progress_notify = dice.chance(50),
+                               .fragment = dice.chance(40),
                                .id = ++last_id_};
     const auto distance = static_cast<Revision>(dice.number(1, 12));
     if (dice.chance(30)) {
@@ -162,7 +184,7 @@ class WatchWorkload final : public Workload {
       world_.count("watches from the future");
       request.start_revision = world_.model().revision() + 1 + distance;
     }
-    world_.note("{} at {}, as watch {} of {}",
+    world_.note("as {}, {} at {}: watch {} of {}", describe(client.credentials),
                 describe(member::Request(member::CreateWatchRequest{0, request})),
                 client.host->name, request.id, client.name);
     client.watches[request.id] = {.request = request, .next = request.start_revision};
@@ -170,23 +192,26 @@ class WatchWorkload final : public Workload {
   }
 
   void send_watches(WatchClient& client) {
-    if (client.stream == 0 || !is_connected(client)) return;
+    if (client.stream == 0 || client.creating || !is_connected(client)) return;
     for (auto& [id, watch] : client.watches) {
       if (std::exchange(watch.sent, true)) continue;
+      client.creating = id;
       watch.request.start_revision = watch.next;
+      watch.applied = client.host->applied_index();
+      watch.position = world_.history.highest_position(*client.host);
       member::CreateWatchRequest create{client.stream, watch.request};
       if (!rule_enabled("progress-waits-for-start") && watch.next > world_.model().revision()) {
-        create.watch.start_revision = 0;  // receive() drops the early events
+        create.watch.start_revision =
+            world_.model().revision();  // receive() drops the early events
       }
       const auto created = [&client, watch_id = id, connection = client.connection](
                                const Call& call, const member::Response& response) {
         if (client.connection != connection || !response.result) return;
         Watch& accepted = client.watches.at(watch_id);
         accepted.seen = call.seen;
-        accepted.applied = call.applied;
         accepted.compacted = call.host->member->state().store().keys().compacted();
       };
-      world_.clients.send(*client.host, std::move(create), created);
+      return world_.clients.send(*client.host, std::move(create), created, {{client.credentials}});
     }
   }
 
@@ -209,7 +234,7 @@ class WatchWorkload final : public Workload {
       if (response.id != store::no_watch) {
         receive_for_watch(client, response);
       } else if (response.canceled) {
-        client.must_reconnect = true;  // a watch could not be created
+        receive_rejection(client, response.cancel_reason);
       } else {
         client.awaits_progress = false;
         for (auto& [id, watch] : client.watches) {
@@ -217,6 +242,7 @@ class WatchWorkload final : public Workload {
         }
       }
     }
+    send_watches(client);
     const auto acknowledge = [this, &client, connection = client.connection] {
       if (client.connection != connection) return;
       on_stream(client, [&client](member::Member& member) {
@@ -224,8 +250,19 @@ class WatchWorkload final : public Workload {
         member.acknowledge_watch(client.stream);
       });
     };
-    if (client.read_delay == Millis(0)) return acknowledge();
+    if (client.read_delay == Millis(0) || world_.ending()) return acknowledge();
     world_.cluster.after(client.read_delay, acknowledge);
+  }
+
+  // etcd's clients do not retry such a watch.
+  void receive_rejection(WatchClient& client, const std::string& reason) {
+    if (!client.creating) {
+      return world_.fail(Guarantee::watch_delivery, "{} got a rejection that it did not expect.",
+                         client.name);
+    }
+    const auto rejected = client.watches.extract(*std::exchange(client.creating, std::nullopt));
+    world_.count("watches denied");
+    check_denied(client, rejected.mapped(), reason);
   }
 
   void receive_for_watch(WatchClient& client, WatchResponse& response) {
@@ -237,20 +274,29 @@ class WatchWorkload final : public Workload {
     Watch& watch = found->second;
     if (response.created) {
       world_.clients.check_revision(*client.host, response.revision, watch.seen, "a watch");
+      check_permitted(client, watch, watch.position);
+      client.creating.reset();
       watch.created = true;
       if (watch.next == 0) watch.next = response.revision + 1;
     } else if (response.canceled) {
       if (response.compact_revision != 0) {
         check_compacted(client, watch, response.compact_revision);
+        if (!watch.canceling) return;
       } else if (!watch.canceling) {
-        fail(Guarantee::watch_delivery, client, watch, "was canceled: " + response.cancel_reason);
+        world_.count("watches that lost their permission");
+        check_denied(client, watch, response.cancel_reason);
       }
-      if (!watch.canceling) return;
-      world_.count("watches canceled");
+      if (watch.canceling) world_.count("watches canceled");
       client.watches.erase(found);
+    } else if (response.fragment && watch.request.fragment) {
+      world_.count("watch fragments");
+      watch.fragments.insert(watch.fragments.end(), response.events.begin(), response.events.end());
     } else if (response.events.empty()) {
       check_progress(client, watch, response.revision);
     } else {
+      response.events.insert(response.events.begin(), watch.fragments.begin(),
+                             watch.fragments.end());
+      watch.fragments.clear();
       if (!rule_enabled("progress-waits-for-start")) {
         std::erase_if(response.events, [&](const store::Event& event) {
           return event.kv->mod_revision < watch.request.start_revision;
@@ -292,7 +338,31 @@ class WatchWorkload final : public Workload {
                               list(response.events), response.revision, list(expected)));
     }
     world_.clients.check_revision(*client.host, response.revision, 0, "a watch");
-    if (!expected.empty()) watch.next = expected.back().kv->mod_revision + 1;
+    if (expected.empty()) return;
+    const Revision last = expected.back().kv->mod_revision;
+    check_permitted(client, watch, std::max(watch.position, world_.model().position_of(last)));
+    watch.next = last + 1;
+  }
+
+  bool can_decide(const WatchClient& client, const Watch& watch, std::size_t first_position,
+                  Denial decision) const {
+    const std::string key = watch.request.key.empty() ? std::string(1, '\0') : watch.request.key;
+    const member::ReadRequest read{store::Range{key, watch.request.range_end}};
+    return model_can_decide(world_.model(), {first_position}, client.credentials, read, decision);
+  }
+
+  void check_permitted(const WatchClient& client, const Watch& watch, std::size_t first_position) {
+    if (can_decide(client, watch, first_position, std::nullopt)) return;
+    fail(Guarantee::authorization, client, watch,
+         "got a response, although " + describe(client.credentials) + " lacked permission");
+  }
+
+  void check_denied(const WatchClient& client, const Watch& watch, const std::string& reason) {
+    using enum store::Error;
+    for (const store::Error denial : {permission_denied, invalid_auth_token, user_empty}) {
+      if (can_decide(client, watch, world_.history.position_at(watch.applied), denial)) return;
+    }
+    fail(Guarantee::watch_survival, client, watch, "was canceled with '" + reason + "'");
   }
 
   // The client would resume after this revision.
@@ -311,15 +381,17 @@ class WatchWorkload final : public Workload {
     watch.next = revision + 1;
   }
 
-  // The simulation's events are far too small to fill the member's buffers. So a watch can only
-  // miss events that were gone when it started, or that a snapshot made its member skip.
+  // The simulation's events are far too small to fill buffers of the default size.
   void check_compacted(const WatchClient& client, Watch& watch, Revision compacted) {
     world_.count("watches compacted");
     const Revision start = watch.request.start_revision;
     const bool started_too_late = start != 0 && start < watch.compacted;
     const bool skipped = client.host->installed_snapshot > watch.applied;
+    const bool small_buffers =
+        world_.plan.cluster.member.watch_buffers.total < store::WatchBufferLimits().total;
+    if (!started_too_late && !skipped) world_.count("watches over a buffer limit");
     if (compacted <= watch.next || compacted > world_.model().compacted() ||
-        (!started_too_late && !skipped)) {
+        (!started_too_late && !skipped && !small_buffers)) {
       fail(Guarantee::watch_survival, client, watch,
            fmt::format("was canceled as compacted at revision {}, although its member had every "
                        "event from revision {} on",

@@ -10,9 +10,6 @@
 
 namespace raft::member_sim {
 
-/// The user of permission_workload(), and the name of its role.
-inline constexpr const char* limited_user = "alice";
-
 /// Reads, writes, transactions, compactions, hashes and backups.
 /// @param backup  receives each backup that a client takes
 std::unique_ptr<Workload> key_value_workload(World& world, std::optional<SavedState>& backup);
@@ -24,13 +21,16 @@ std::unique_ptr<Workload> lease_workload(World& world, std::set<store::LeaseId>&
 /// Locks and elections.
 std::unique_ptr<Workload> lock_workload(World& world);
 std::unique_ptr<Workload> token_workload(World& world);
-/// A user with a limited role, whose permissions change.
+/// Users with limited roles, whose permissions change.
 std::unique_ptr<Workload> permission_workload(World& world);
+/// Requests that are invalid, or exceed a limit.
+std::unique_ptr<Workload> invalid_workload(World& world);
 std::unique_ptr<Workload> membership_workload(World& world);
 
 /// The lease in the successful response to a grant.
 const store::LeaseGrantResponse& granted_in(const member::Response& response);
 /// Renews a lease at random members until that time, or the end of the plan.
-void keep_alive(World& world, const store::LeaseGrantResponse& lease, Millis until, Dice dice);
+void keep_alive(World& world, const store::LeaseGrantResponse& lease, Millis until, Dice dice,
+                const CallOptions& options = {});
 
 }  // namespace raft::member_sim

@@ -33,8 +33,9 @@ World::World(const Plan& run, Report& findings, Millis start, const SavedState& 
 void World::send(Host& host, member::Request request, Clients::Then then, CallOptions options) {
   if (report.recording) {
     const auto& cancel = options.cancel_after;
-    note("{} at {}{}", describe(request), host.name,
-         cancel ? ", and cancel it after " + in_seconds(*cancel) : "");
+    const std::string caller = describe(options.context.credentials);
+    note("{}{} at {}{}", caller == "root" ? "" : "as " + caller + ", ", describe(request),
+         host.name, cancel ? ", and cancel it after " + in_seconds(*cancel) : "");
   }
   clients.send(host, std::move(request), std::move(then), std::move(options));
 }
@@ -59,8 +60,17 @@ store::LeaseId World::any_lease(Dice& dice) const {
   return leases.empty() ? 0 : leases[leases.size() - 1 - age % leases.size()].id;
 }
 
-CallOptions World::any_options(Dice& dice) {
-  CallOptions options;
+member::Credentials World::any_caller(Dice& dice, unsigned percent) const {
+  if (!plan.auth || !dice.chance(percent)) return member::CommonName{"root"};
+  const std::string user = dice.chance(85) ? limited_user : other_user;
+  if (dice.chance(70)) return member::CommonName{user};
+  if (dice.chance(70)) return member::SignedToken{{{user, model().auth().revision}}};
+  if (dice.chance(70)) return member::Anonymous{};
+  return member::SignedToken{};
+}
+
+CallOptions World::any_options(Dice& dice) const {
+  CallOptions options{{any_caller(dice, 10)}};
   options.context.require_leader = dice.chance(10);
   if (dice.chance(10)) options.context.timeout = any_millis(dice, 0, 1500);
   if (dice.chance(5)) options.cancel_after = any_millis(dice, 0, 30);

@@ -15,6 +15,10 @@
 
 namespace raft::member_sim {
 
+/// Users other than root. The first has a role of its own name from the start.
+inline constexpr const char* limited_user = "alice";
+inline constexpr const char* other_user = "bob";
+
 /// A state to start a cluster from, and the model of it.
 struct SavedState {
   member::Backup state = {};  ///< null: an empty cluster
@@ -60,8 +64,10 @@ struct World {
   std::pair<std::string, std::string> any_keys(Dice& dice) const;
   /// One of the latest leases, which may have ended, or 0 if there has been none.
   store::LeaseId any_lease(Dice& dice) const;
-  /// Sometimes with a short timeout, a cancellation or `require_leader`.
-  static CallOptions any_options(Dice& dice);
+  /// If the plan has authentication, a caller other than root with this probability.
+  member::Credentials any_caller(Dice& dice, unsigned percent) const;
+  /// Sometimes with another caller, a short timeout, a cancellation or `require_leader`.
+  CallOptions any_options(Dice& dice) const;
   /// The least true time that passes while any member's clock advances by `local`.
   Millis at_least(Millis local) const;
   /// The most.

@@ -32,6 +32,7 @@ Guard::Objection Guard::judge(const store::DeleteRange& request) const {
 
 Guard::Objection Guard::judge(const store::Txn& request) const {
   for (const store::Compare& one : request.compare) {
+    // rule: authorize-comparisons
     if (const auto objection = judge(Access::read, {one.key, one.range_end})) return objection;
   }
   for (const auto* branch : {&request.success, &request.failure}) {

@@ -102,6 +102,27 @@ TEST_F(AWatch, EndsWhenItsUserLosesThePermission) {
   EXPECT_THAT(received.cancel_reason, HasSubstr("code = PermissionDenied"));
 }
 
+TEST_F(AWatch, SurvivesAPasswordChangeOnlyWithACertificate) {
+  const security::Recognised login{"root", state.users().revision()};
+  const Received& with_certificate = watch({"a"}, as_root);
+  const Received& with_token = watch({"a"}, {SignedToken{login}});
+  change(security::ChangePassword{"root", "other hash"});
+  put({"a"});
+  EXPECT_EQ(with_certificate.keys, std::set<std::string>{"a"});
+  EXPECT_EQ(with_certificate.cancel_reason, "");
+  EXPECT_TRUE(with_token.keys.empty());
+  EXPECT_NE(with_token.cancel_reason, "");
+}
+
+TEST_F(AWatch, SurvivesAPasswordChangeThatPrecedesItsLogin) {
+  // The client logged in at a member that had already applied the change.
+  const security::Recognised login{"root", state.users().revision() + 1};
+  const Received& received = watch({"a"}, {SignedToken{login}});
+  change(security::ChangePassword{"root", "other hash"});
+  put({"a"});
+  EXPECT_EQ(received.keys, std::set<std::string>{"a"});
+}
+
 TEST_F(AWatch, IsRejectedWithoutValidCredentials) {
   const Received& anonymous = watch({"a"}, {});
   const Received& unknown = watch({"a"}, {SimpleToken{"unknown"}});
