@@ -14,9 +14,19 @@ find_path(WASM_LIBC wasi/api.h PATHS /usr/include/wasm32-wasi NO_DEFAULT_PATH)
 find_path(WASM_LIBCXX vector PATHS /usr/lib/llvm-19/include/wasm32-wasi/c++/v1 NO_DEFAULT_PATH)
 find_library(WASM_RUNTIME libclang_rt.builtins-wasm32.a PATHS /usr/lib/llvm-19/lib/clang/19/lib/wasi
   NO_DEFAULT_PATH)
-if(NOT (WASM_CLANG AND WASM_LINKER AND ESBUILD AND WASM_LIBC AND WASM_LIBCXX AND WASM_RUNTIME))
-  message(STATUS "No playground: clang-19, lld-19, wasi-libc, libc++-19-dev-wasm32, "
-    "libc++abi-19-dev-wasm32, libclang-rt-19-dev-wasm32 or esbuild is missing "
+# Only the zig of ./learn's own environment is known to work.
+find_program(WASM_ZIG zig NO_SYSTEM_ENVIRONMENT_PATH NO_CMAKE_SYSTEM_PATH)
+find_path(FMT_HEADERS fmt/core.h)
+find_path(JSON_HEADERS nlohmann/json.hpp)
+set(WASM_OPTIONS -DFMT_HEADERS=${FMT_HEADERS} -DJSON_HEADERS=${JSON_HEADERS})
+if(WASM_CLANG AND WASM_LINKER AND WASM_LIBC AND WASM_LIBCXX AND WASM_RUNTIME)
+  set(WASM_TOOLCHAIN ${CMAKE_CURRENT_SOURCE_DIR}/module/wasi.cmake)
+elseif(WASM_ZIG)
+  set(WASM_TOOLCHAIN ${CMAKE_CURRENT_SOURCE_DIR}/module/zig.cmake)
+  list(APPEND WASM_OPTIONS -DZIG=${WASM_ZIG})
+endif()
+if(NOT (WASM_TOOLCHAIN AND FMT_HEADERS AND JSON_HEADERS AND ESBUILD AND PYTHON))
+  message(STATUS "No playground: Python, esbuild or a compiler for WebAssembly is missing "
     "(./learn play installs them)")
   return()
 endif()
@@ -37,11 +47,11 @@ function(wasm_module directory publish) # makes DIRECTORY/raft.wasm, and grader.
     OUTPUT ${modules}
     COMMAND ${CMAKE_COMMAND} -G ${CMAKE_GENERATOR} -S ${CMAKE_CURRENT_SOURCE_DIR}/module
       -B ${directory}
-      -DCMAKE_TOOLCHAIN_FILE=${CMAKE_CURRENT_SOURCE_DIR}/module/wasi.cmake -DCMAKE_BUILD_TYPE=
+      -DCMAKE_TOOLCHAIN_FILE=${WASM_TOOLCHAIN} ${WASM_OPTIONS} -DCMAKE_BUILD_TYPE=
       -DRAFT_PUBLISH=${publish}
     COMMAND ${CMAKE_COMMAND} --build ${directory} --parallel ${PROCESSORS}
     COMMAND ${CMAKE_COMMAND} -E touch ${modules}
-    DEPENDS ${MODULE_SOURCES} module/CMakeLists.txt module/wasi.cmake
+    DEPENDS ${MODULE_SOURCES} module/CMakeLists.txt ${WASM_TOOLCHAIN}
     COMMENT "Compiling the simulator to WebAssembly"
     VERBATIM)
 endfunction()
@@ -94,10 +104,17 @@ if(RAFT_PUBLISH)
 endif()
 
 # The editor of the own-Raft page. The local book and the site have the same one.
-find_file(CODEMIRROR codemirror/lib/codemirror.js PATHS /usr/share/javascript NO_DEFAULT_PATH)
-find_file(ACORN acorn-walk/package.json PATHS /usr/share/nodejs NO_DEFAULT_PATH)
-if(NOT (CODEMIRROR AND ACORN))
-  message(STATUS "No editor on the own-Raft page: libjs-codemirror or node-acorn is missing "
+# CodeMirror and Acorn come from Debian's packages, or else from npm.
+set(NPM_PACKAGES ${PROJECT_SOURCE_DIR}/build/tools/editor/node_modules)
+if(EXISTS /usr/share/javascript/codemirror AND EXISTS /usr/share/nodejs/acorn-walk)
+  set(EDITOR_LIBRARIES /usr/share/javascript:/usr/share/nodejs)
+  set(EDITOR_LICENSES /usr/share/doc/libjs-codemirror/copyright /usr/share/doc/node-acorn/copyright)
+elseif(EXISTS ${NPM_PACKAGES}/codemirror/LICENSE AND EXISTS ${NPM_PACKAGES}/acorn-walk/LICENSE)
+  set(EDITOR_LIBRARIES ${NPM_PACKAGES})
+  set(EDITOR_LICENSES ${NPM_PACKAGES}/codemirror/LICENSE ${NPM_PACKAGES}/acorn/LICENSE
+    ${NPM_PACKAGES}/acorn-walk/LICENSE)
+else()
+  message(STATUS "No editor on the own-Raft page: CodeMirror or Acorn is missing "
     "(./learn book installs them)")
   return()
 endif()
@@ -106,8 +123,9 @@ file(GLOB EDITOR_SOURCES CONFIGURE_DEPENDS ${OWN_RAFT}/browser/*.js ${OWN_RAFT}/
   ${OWN_RAFT}/levels/*/*.raft ${OWN_RAFT}/levels/*/*.toml ../player/player.*)
 add_custom_command(
   OUTPUT ${EDITOR}/raft-grader.js
-  COMMAND ${PYTHON} assemble.py --module ${CMAKE_BINARY_DIR}/wasm/grader.wasm
-    --output ${EDITOR}
+  COMMAND ${CMAKE_COMMAND} -E env NODE_PATH=${EDITOR_LIBRARIES}
+    ${PYTHON} assemble.py --module ${CMAKE_BINARY_DIR}/wasm/grader.wasm --output ${EDITOR}
+    --licenses ${EDITOR_LICENSES}
   WORKING_DIRECTORY ${OWN_RAFT}/browser
   DEPENDS ${CMAKE_BINARY_DIR}/wasm/grader.wasm ${OWN_RAFT}/browser/assemble.py ${EDITOR_SOURCES}
     ${SCRIPTS}

@@ -19,10 +19,8 @@ if(CCACHE)
     CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
 endif()
 
-# Only these two libraries of the machine, and only their headers: the others in /usr/include are not
-# for this machine.
-find_path(FMT_HEADERS fmt/core.h PATHS /usr/include NO_CMAKE_FIND_ROOT_PATH REQUIRED)
-find_path(JSON_HEADERS nlohmann/json.hpp PATHS /usr/include NO_CMAKE_FIND_ROOT_PATH REQUIRED)
+# The caller names the folders that contain fmt's and nlohmann-json's headers. The links hide the
+# other headers in those folders, which are not for WebAssembly.
 set(HEADERS ${CMAKE_BINARY_DIR}/headers)
 file(MAKE_DIRECTORY ${HEADERS})
 file(CREATE_LINK ${FMT_HEADERS}/fmt ${HEADERS}/fmt SYMBOLIC)
@@ -70,12 +68,15 @@ target_precompile_headers(simulator PRIVATE <fmt/format.h> <fmt/ranges.h> <nlohm
 target_compile_options(simulator PUBLIC "SHELL:-Xclang -fno-pch-timestamp")
 # Nothing here prints a fraction, and the C++ locale is a third of the module if fmt may ask for it.
 target_compile_definitions(simulator PUBLIC FMT_HEADER_ONLY FMT_STATIC_THOUSANDS_SEPARATOR=','
-  FMT_USE_FLOAT=0 FMT_USE_DOUBLE=0 FMT_USE_LONG_DOUBLE=0 JSON_NOEXCEPTION
+  FMT_USE_LOCALE=0 FMT_USE_FLOAT=0 FMT_USE_DOUBLE=0 FMT_USE_LONG_DOUBLE=0 JSON_NOEXCEPTION
   RAFT_MINIMAL_INCLUDES)
 # A reactor is a library: it has no main. The stack is first in memory, so that an overflow is a trap
 # and not a broken heap.
-target_link_options(simulator PUBLIC -mexec-model=reactor -Wl,--strip-all -Wl,--gc-sections -Wl,-O2
-  -Wl,--compress-relocations -Wl,--stack-first -Wl,-z,stack-size=1048576)
+target_link_options(simulator PUBLIC -mexec-model=reactor -Wl,--strip-all -Wl,--gc-sections
+  -Wl,-z,stack-size=1048576)
+if(NOT ZIG) # zig rejects these options, and always puts the stack first
+  target_link_options(simulator PUBLIC -Wl,-O2 -Wl,--compress-relocations -Wl,--stack-first)
+endif()
 if(RAFT_PUBLISH)
   # Link-time optimization merges equal functions, and drops virtual functions that the page never
   # calls, such as the model checker's fingerprints. With -Oz, clang then runs wasm-opt if binaryen
@@ -90,7 +91,9 @@ target_compile_options(simulator PUBLIC -ffile-prefix-map=${ROOT}= -ffile-prefix
 function(add_module name) # add_module(NAME SOURCE...) makes NAME.wasm
   add_executable(${name} ${ARGN})
   target_link_libraries(${name} PRIVATE simulator)
-  target_precompile_headers(${name} REUSE_FROM simulator)
+  if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
+    target_precompile_headers(${name} REUSE_FROM simulator)
+  endif()
   set_target_properties(${name} PROPERTIES SUFFIX .wasm)
 endfunction()
 add_module(raft face.cpp)

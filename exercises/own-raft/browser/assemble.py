@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""Bundles the editor of the own-Raft page. The output folder gets:
+"""Bundles the editor of the own-Raft page. NODE_PATH must name the folders that contain CodeMirror
+and Acorn. The output folder gets:
 
     raft-editor.js, .css       loaded with the page
     raft-grader.js             loaded by the first run: the module, the worker, the levels and the
@@ -11,15 +12,12 @@ import argparse
 import base64
 import gzip
 import json
-import os
 import subprocess
 import tomllib
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
-LIBRARY_PATH = "/usr/share/javascript:/usr/share/nodejs"
-PACKAGES = ("libjs-codemirror", "node-acorn")
 BANNER = "/*! Contains CodeMirror or Acorn (MIT License): see raft-editor-licenses.txt */\n"
 RANDOM_RUNS = 100  # in level 16, as in pipe/pipe_grader.h
 
@@ -28,7 +26,7 @@ def bundled(entry: Path) -> str:
     return subprocess.check_output(
         ["esbuild", entry, "--bundle", "--minify", "--format=iife", "--target=es2022",
          "--charset=utf8", "--loader:.woff2=binary", "--log-level=warning"],
-        env=os.environ | {"NODE_PATH": LIBRARY_PATH}, encoding="utf-8")
+        encoding="utf-8")
 
 
 def level_in(folder: Path) -> dict[str, object]:
@@ -65,10 +63,9 @@ def grader_script(module: Path) -> str:
     return f"{BANNER}globalThis.raftGrader={json.dumps(assets, separators=(',', ':'))};\n"
 
 
-def licenses() -> str:
-    return "\n".join(f"==== Debian's package {name}\n\n"
-                     + Path(f"/usr/share/doc/{name}/copyright").read_text(encoding="utf-8")
-                     for name in PACKAGES)
+def licenses(files: list[Path]) -> str:
+    return "\n".join(f"==== The package {file.parent.name}\n\n" + file.read_text(encoding="utf-8")
+                     for file in files)
 
 
 def main() -> None:
@@ -76,10 +73,12 @@ def main() -> None:
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--module", type=Path, required=True, help="grader.wasm")
     parser.add_argument("--output", type=Path, required=True, help="the output folder")
+    parser.add_argument("--licenses", type=Path, nargs="+", required=True,
+                        help="the license files, each in a folder named after its package")
     args = parser.parse_args()
     files = {"raft-editor.js": BANNER + bundled(HERE / "editor.js"),
              "raft-editor.css": BANNER + bundled(HERE / "editor.css"),
-             "raft-editor-licenses.txt": licenses(),
+             "raft-editor-licenses.txt": licenses(args.licenses),
              "raft-grader.js": grader_script(args.module)}
     args.output.mkdir(parents=True, exist_ok=True)
     for name, text in files.items():
