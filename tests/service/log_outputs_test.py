@@ -18,7 +18,7 @@ from pathlib import Path
 from cluster import PATIENCE, Cluster, b64, wait_until
 
 RAFTD = os.path.abspath(sys.argv[1])
-FAILED = "LeaseRevoke from"  # in the debug line for a request that has failed
+FAILED = "KV/Range from"  # in the debug line for a request that has failed
 
 
 def fill(descriptor):
@@ -60,10 +60,11 @@ class LogOutputs(unittest.TestCase):
 
     def log_failures(self, count):
         """Makes the event loop log this many lines."""
+        request = json.dumps({"key": b64("key"), "revision": 999, "serializable": True}).encode()
         with contextlib.closing(self.member.connection()) as connection:
             for _ in range(count):
-                connection.request("POST", "/v3/lease/revoke", '{"ID": 7}')
-                self.assertIn(b"lease not found", connection.getresponse().read())
+                connection.request("POST", "/v3/kv/range", request)
+                self.assertIn(b"future revision", connection.getresponse().read())
 
     def check_serves_and_stops(self, output, **streams):
         self.start(f"--log-outputs={output},other.log", **streams)
@@ -111,7 +112,7 @@ class LogOutputs(unittest.TestCase):
         os.set_blocking(writer.fileno(), False)  # as some container runtimes leave it
         self.start("--log-format=json", "--log-outputs=stderr,other.log", stderr=writer)
         writer.close()
-        self.log_failures(2500)  # more than the queue holds
+        self.log_failures(1800)  # more than the queue holds
         with subprocess.Popen(["cat"], stdin=reader, stdout=self.keep(self.folder / "read")):
             try:
                 wait_until(lambda: b"dropped" in (self.folder / "read").read_bytes())
