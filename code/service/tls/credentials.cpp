@@ -122,10 +122,10 @@ std::shared_ptr<grpc::ChannelCredentials> channel_credentials(const TlsFiles& fi
   options.set_certificate_provider(provider_of(files));
   if (files.used()) options.watch_identity_key_cert_pairs();
   options.watch_root_certs();
+  options.set_check_call_host(false);  // the verifier checks the host
   if (files.self_signed) {
     options.set_verify_server_certs(false);
     options.set_certificate_verifier(std::make_shared<NoOpCertificateVerifier>());
-    options.set_check_call_host(false);
   } else {
     options.set_certificate_verifier(ExternalCertificateVerifier::Create<Verifier>(files, true));
   }
