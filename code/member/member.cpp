@@ -179,6 +179,7 @@ void Member::tick() {
   parts.heartbeat_due = parts.heartbeat_due || parts.core.at_heartbeat();
   parts.core.raft.tick();
   parts.pending.expire();
+  parts.requests.tick();
   parts.barrier.tick();
   parts.cluster.tick();
   parts.probe.tick();

@@ -46,8 +46,8 @@ using Credentials = std::variant<Anonymous, SimpleToken, SignedToken, CommonName
 /// Who makes a request, and how long they will wait.
 struct RequestContext {
   Credentials credentials = {};
-  /// Fail at once if no leader is known, instead of waiting for one (etcd's `hasleader`). It has no
-  /// effect for an election timeout after a restart.
+  /// Fail at once if no leader is known, instead of waiting for one (etcd's `hasleader`). After a
+  /// restart, the member first waits for the longest election timeout.
   bool require_leader = false;
   /// The client's own timeout. It can only shorten Settings::request_timeout.
   std::optional<std::chrono::milliseconds> timeout = {};

@@ -134,6 +134,16 @@ bool RequestPath::is_leaderless() const {
   return !core_.raft.leader() && !starting;
 }
 
+// The search has failed. Only a request that was never sent is certain to have no effect.
+void RequestPath::tick() {
+  if (core_.ticks != core_.settings.raft.timing.election_timeout_max || !is_leaderless()) return;
+  to_.pending.for_each([this](PendingRequest& request) {
+    if (request.context.require_leader && request.attempt.number == 0) {
+      to_.pending.fail(request, Error::no_leader);
+    }
+  });
+}
+
 bool RequestPath::must_catch_up(const PendingRequest& pending) const {
   const Request& request = pending.request;
   const bool replaying = is_replaying();

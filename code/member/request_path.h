@@ -46,6 +46,7 @@ class RequestPath {
   void receive(const LeaderReply& reply);
   /// Continues the requests that were waiting for the store. Call it once per turn.
   void resume();
+  void tick();
   /// Fails all pending and future requests.
   void stop();
 

@@ -127,8 +127,11 @@ TEST(AStartingMember, LooksForTheLeaderBeforeItReportsNone) {
 
   crash_all(cluster);
   cluster.start(host);
-  cluster.run_for(seconds(2));
-  EXPECT_EQ(error_of(cluster.call(host, put, {.require_leader = true})), Error::no_leader);
+  for (const Millis limit : {Millis(1400), Millis(100)}) {
+    const Millis sent = cluster.now();
+    EXPECT_EQ(error_of(cluster.call(host, put, {.require_leader = true})), Error::no_leader);
+    EXPECT_LT(cluster.now() - sent, limit);
+  }
 }
 
 }  // namespace

@@ -366,7 +366,8 @@ TEST(ReplicaCore, does_not_count_on_a_member_whose_disk_hangs_while_the_cluster_
     const ReplicaId live = leader % 3 + 1;
     cluster.run(20);
     cluster.hung_disk = leader_hangs ? leader : live % 3 + 1;
-    EXPECT_FALSE(cluster.call(live, remove(live)));
+    EXPECT_THAT(rejection(cluster.call(live, remove(live))), HasSubstr("no reachable majority"));
+    cluster.run(100);  // a leader whose disk hangs steps down
     EXPECT_TRUE(cluster.call(live, command("after"))) << "leader hangs: " << leader_hangs;
   }
 }
