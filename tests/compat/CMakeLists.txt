@@ -85,21 +85,27 @@ foreach(name 8a6770fb-three-servers 8a6770fb-simulator 8a6770fb-one-server ${net
   target_include_directories(compat-${name} PRIVATE ${include})
 endforeach()
 
-# ---- rolling upgrades from the previous release, which is built from Git
+# ---- rolling upgrades from earlier releases, which are built from Git
 
 if(TARGET raftd)
-  set(previous ${CMAKE_BINARY_DIR}/releases/5fd52e7f)
-  add_custom_command(OUTPUT ${previous}/bin/raftd ${previous}/bin/replica
-    COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/upgrade/build_release.sh 5fd52e7f ${previous}
-    DEPENDS programs/replica_5fd52e7f.cpp
-    COMMENT "Building release 5fd52e7f"
-    VERBATIM)
-  add_custom_target(upgrade-programs DEPENDS ${previous}/bin/raftd)
+  set(built "")
+  foreach(release 5fd52e7f 94f2edb6)
+    set(old ${CMAKE_BINARY_DIR}/releases/${release})
+    # One at a time, so that a release finds the objects of the one before it in ccache.
+    add_custom_command(OUTPUT ${old}/bin/raftd ${old}/bin/replica
+      COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/upgrade/build_release.sh ${release} ${old}
+      COMMAND ${CMAKE_COMMAND} -E touch ${old}/bin/raftd ${old}/bin/replica
+      DEPENDS programs/replica_5fd52e7f.cpp ${built}
+      COMMENT "Building release ${release}"
+      VERBATIM)
+    list(APPEND built ${old}/bin/raftd)
+    add_raftd_test(upgrade.${release}-raftd upgrade/raftd_test.py ${old}/bin/raftd)
+    add_test(NAME upgrade.${release}-replica COMMAND ${PYTHON} -B
+      ${CMAKE_CURRENT_SOURCE_DIR}/upgrade/replica_test.py $<TARGET_FILE:compat-5fd52e7f-replica>
+      ${old}/bin/replica)
+  endforeach()
+  add_custom_target(upgrade-programs DEPENDS ${built})
   add_dependencies(upgrade-programs raftd raft-program compat-5fd52e7f-replica)
-  add_raftd_test(upgrade.raftd upgrade/raftd_test.py ${previous}/bin/raftd)
-  add_test(NAME upgrade.replica COMMAND ${PYTHON} -B
-    ${CMAKE_CURRENT_SOURCE_DIR}/upgrade/replica_test.py $<TARGET_FILE:compat-5fd52e7f-replica>
-    ${previous}/bin/replica)
 endif()
 
 # ---- readers' C++, against today's exercise tests

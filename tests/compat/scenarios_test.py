@@ -6,7 +6,7 @@ import unittest
 
 from raft_program import HERE, RELEASES, ProgramTest
 
-EXAMPLE = re.compile(r"^```text\n(servers .*?)^```", re.MULTILINE | re.DOTALL)
+SEPARATOR = re.compile(r"^---\n", re.MULTILINE)
 
 
 class Scenarios(ProgramTest):
@@ -23,12 +23,10 @@ class Scenarios(ProgramTest):
 
     def test_the_examples_in_the_manuals_pass(self) -> None:
         for release in RELEASES:
-            manual = (HERE / release / "scenario-language.md").read_text(encoding="utf-8")
-            examples = EXAMPLE.findall(manual)
-            self.assertEqual(len(examples), manual.count("```text\nservers "))
-            self.assertTrue(examples)
-            for example in examples:
+            examples = (HERE / release / "manual-examples.txt").read_text(encoding="utf-8")
+            for example in SEPARATOR.split(examples):
                 with self.subTest(release=release, example=example):
+                    self.assertTrue(example.startswith("servers "))
                     self.raft("run", "-", "--quiet", stdin=example)
 
 

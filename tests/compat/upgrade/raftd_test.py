@@ -10,7 +10,7 @@ from pathlib import Path
 TESTS = Path(__file__).resolve().parents[2]
 sys.path += [str(TESTS / "service"), str(TESTS / "processes")]
 
-from cluster import wait_until  # noqa: E402
+from cluster import free_ports, wait_until  # noqa: E402
 from grpc_cluster import GrpcCluster  # noqa: E402
 from grpc_client import RequestFailed  # noqa: E402
 from clients import Client, objections  # noqa: E402
@@ -57,6 +57,13 @@ class RollingUpgrade(unittest.TestCase):
         # It also leads, so each version forwards to the other.
         self.cluster.move_leader(member)
         self.load.wait_for_writes(self.cluster.members, 20)
+        self.add_and_remove_a_member(member)
+
+    def add_and_remove_a_member(self, leader):
+        """The leader first checks the health of all voters, whichever version they run."""
+        client = self.cluster.client(leader)
+        url = f"http://127.0.0.1:{free_ports(1)[0]}"
+        client.call("MemberRemove", ID=client.call("MemberAdd", peerURLs=[url]).member.ID)
 
     def test_upgrade_and_rollback(self):
         members = self.cluster.members
