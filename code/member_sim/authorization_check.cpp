@@ -1,5 +1,7 @@
 #include "member_sim/authorization_check.h"
 
+#include <algorithm>
+#include <array>
 #include <string>
 #include <variant>
 
@@ -8,6 +10,9 @@ namespace {
 
 using security::Access;
 using store::Error;
+
+constexpr std::array denials{Error::permission_denied, Error::invalid_auth_token, Error::user_empty,
+                             Error::auth_failed};
 
 // Adds what each kind of request requires.
 struct RequirementBuilder {
@@ -93,10 +98,7 @@ Requirement requirement_of(const store::Request& request, const Model::Keys& key
   return builder.requirement;
 }
 
-bool is_denial(Error error) {
-  return error == Error::permission_denied || error == Error::invalid_auth_token ||
-         error == Error::user_empty || error == Error::auth_failed;
-}
+bool is_denial(Error error) { return std::ranges::count(denials, error) > 0; }
 
 bool model_can_decide(const Model& model, const DecisionWindow& window,
                       const member::Credentials& credentials, const member::Request& request,
@@ -111,6 +113,13 @@ bool model_can_decide(const Model& model, const DecisionWindow& window,
     if (decide(*auth, model.keys_at(revision), credentials, request) == decision) return true;
   }
   return false;
+}
+
+bool model_can_deny(const Model& model, const DecisionWindow& window,
+                    const member::Credentials& credentials, const member::Request& request) {
+  return std::ranges::any_of(denials, [&](Error denial) {
+    return model_can_decide(model, window, credentials, request, denial);
+  });
 }
 
 }  // namespace raft::member_sim

@@ -27,5 +27,8 @@ struct DecisionWindow {
 bool model_can_decide(const Model& model, const DecisionWindow& window,
                       const member::Credentials& credentials, const member::Request& request,
                       Denial decision);
+/// Whether some state in the window denies the request, for any reason.
+bool model_can_deny(const Model& model, const DecisionWindow& window,
+                    const member::Credentials& credentials, const member::Request& request);
 
 }  // namespace raft::member_sim

@@ -194,6 +194,11 @@ void Clients::check_error(const Call& call, Error error) {
   if (std::holds_alternative<member::MoveLeaderRequest>(call.request)) return;
   // A member cannot tell whether a snapshot contains its write, and so must not repeat it.
   if (is_write(call.request) && call.host->installed_snapshot > call.applied) return;
+  // Nor does it repeat a membership change whose caller has lost the permission.
+  if (std::holds_alternative<member::MemberChangeRequest>(call.request) &&
+      model_can_deny(model, {call.position}, call.options.context.credentials, call.request)) {
+    return;
+  }
   const Millis healthy = std::min(cluster_.now() - call.sent, health_.served_for(*call.host));
   if (healthy < max_healthy_wait) return;
   report_.fail(cluster_.now(), Guarantee::availability,

@@ -72,9 +72,9 @@ enum class Guarantee : std::uint8_t {
   /// addition was overwritten.
   address_books,
   /// No request times out after 2.5 seconds of healthy time at its member. Leadership transfers are
-  /// exempt, and so is a write whose member has installed a snapshot that may contain it. A change
-  /// of users or roles does not make a request fail with an old auth revision, unless there are
-  /// eight in a row.
+  /// exempt. So are a write whose member has installed a snapshot that may contain it, and a
+  /// membership change whose caller has lost the permission. A change of users or roles does not
+  /// make a request fail with an old auth revision, unless there are eight in a row.
   availability,
   /// After the last fault, all requests finish, all watches and members catch up, new voters are
   /// promoted, and removed members stop if they know the address of any remaining member.

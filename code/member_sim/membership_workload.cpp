@@ -192,11 +192,21 @@ class MembershipWorkload final : public Workload {
     const bool promotes = learner && dice.chance(70);
     world_.note("add a {} at {}{}", learner ? "learner" : "voter", host.name,
                 promotes ? ", and promote it as soon as possible" : "");
-    const CallOptions options{{world_.any_caller(dice, 20)}};
+    CallOptions options{{world_.any_caller(dice, 20)}};
+    if (world_.plan.auth && dice.chance(40)) options.context.credentials = doomed_token(host, dice);
     const auto added = [this, promotes, dice](std::optional<std::uint64_t> id) {
       if (id && promotes) promote_soon(*id, dice);
     };
     client_.send(host, addition(learner), added, options);
+  }
+
+  // A change is not authorized again when it commits, so its sender must wait for the outcome.
+  member::SignedToken doomed_token(Host& host, Dice& dice) {
+    world_.note("use a JWT for that, and invalidate it by changing the password of root");
+    world_.cluster.after(any_millis(dice, 0, 30), [this, &host] {
+      world_.clients.send(host, member::AuthRequest{security::ChangePassword{"root", "new hash"}});
+    });
+    return {{{"root", world_.model().auth().revision}}};
   }
 
   // Each attempt races with the learner's start.

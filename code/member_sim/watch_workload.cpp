@@ -95,7 +95,7 @@ class WatchWorkload final : public Workload {
         if (!watch.created || watch.canceling || !events_of(watch, latest).empty()) {
           return fmt::format("watch {} of {} still waits for a response", id, client.name);
         }
-        if (!can_decide(client, watch, world_.model().position(), std::nullopt)) {
+        if (!is_permitted(client, watch, world_.model().position())) {
           return fmt::format("watch {} of {} is still open without permission", id, client.name);
         }
         all_started = all_started && watch.request.start_revision <= latest;
@@ -344,24 +344,27 @@ class WatchWorkload final : public Workload {
     watch.next = last + 1;
   }
 
-  bool can_decide(const WatchClient& client, const Watch& watch, std::size_t first_position,
-                  Denial decision) const {
+  // The read that requires the same permission.
+  static member::Request read_of(const Watch& watch) {
     const std::string key = watch.request.key.empty() ? std::string(1, '\0') : watch.request.key;
-    const member::ReadRequest read{store::Range{key, watch.request.range_end}};
-    return model_can_decide(world_.model(), {first_position}, client.credentials, read, decision);
+    return member::ReadRequest{store::Range{key, watch.request.range_end}};
+  }
+
+  bool is_permitted(const WatchClient& client, const Watch& watch,
+                    std::size_t first_position) const {
+    return model_can_decide(world_.model(), {first_position}, client.credentials, read_of(watch),
+                            std::nullopt);
   }
 
   void check_permitted(const WatchClient& client, const Watch& watch, std::size_t first_position) {
-    if (can_decide(client, watch, first_position, std::nullopt)) return;
+    if (is_permitted(client, watch, first_position)) return;
     fail(Guarantee::authorization, client, watch,
          "got a response, although " + describe(client.credentials) + " lacked permission");
   }
 
   void check_denied(const WatchClient& client, const Watch& watch, const std::string& reason) {
-    using enum store::Error;
-    for (const store::Error denial : {permission_denied, invalid_auth_token, user_empty}) {
-      if (can_decide(client, watch, world_.history.position_at(watch.applied), denial)) return;
-    }
+    const DecisionWindow window{world_.history.position_at(watch.applied)};
+    if (model_can_deny(world_.model(), window, client.credentials, read_of(watch))) return;
     fail(Guarantee::watch_survival, client, watch, "was canceled with '" + reason + "'");
   }
 
