@@ -81,7 +81,7 @@ unsigned http_status_of(grpc::StatusCode code) {
 
 // These calls last until the client leaves, so they must notice the end of its input.
 bool waits_without_limit(const CallDescription& call) {
-  const std::string& name = call.name();
+  const std::string_view name = call.name();
   return name == "Watch" || name == "Observe" || name == "Lock" || name == "Campaign";
 }
 
@@ -180,7 +180,7 @@ class JsonGateway::Call final : public grpc::ClientBidiReactor<ProtoMessage, grp
       self->context_.TryCancel();
     });
     if (waits_without_limit(method_)) answer_->leave_on_end_of_input();
-    const std::string name = "/" + method_.service()->full_name() + "/" + method_.name();
+    const std::string name = fmt::format("/{}/{}", method_.service()->full_name(), method_.name());
     grpc::TemplatedGenericStub<ProtoMessage, grpc::ByteBuffer>(shared_.channel)
         .PrepareBidiStreamingCall(&context_, name, {}, this);
     write_next();

@@ -92,7 +92,7 @@ class JsonChecker final : public nlohmann::json::json_sax_t {
     for (int i = 0; i < type.value_count(); ++i) {
       const auto& known = *type.value(i);
       if (value == known.name() || value == std::to_string(known.number())) return true;
-      names += (i == 0 ? "" : ", ") + known.name();
+      names.append(i == 0 ? "" : ", ").append(known.name());
     }
     error_ = fmt::format("unknown value \"{}\" for enum {} in field \"{}\": use one of {}",
                          readable(value.substr(0, 64)), type.full_name(), field.name(), names);

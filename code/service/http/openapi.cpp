@@ -17,7 +17,7 @@ class Schemas {
  public:
   /// A reference to the schema of this message.
   Json of(const Descriptor* message) {
-    const std::string& name = message->full_name();
+    const std::string name(message->full_name());
     if (!known_.contains(name)) {
       known_[name] = nullptr;  // a transaction may contain transactions
       Json fields = Json::object();
