@@ -31,6 +31,8 @@ if(OPENSSL_FOUND AND BOOST_BEAST AND YAML_CPP)
     PRIVATE CLI11::CLI11 nlohmann_json::nlohmann_json Threads::Threads)
   target_compile_definitions(raft-input PRIVATE RAFT_VERSION="${PROJECT_VERSION}")
   target_link_libraries(raft-input PRIVATE ${YAML_CPP} ${JWT_LIBRARIES})
+  find_package(Iconv REQUIRED) # part of glibc, but a library of its own in conda-forge
+  target_link_libraries(raft-input PRIVATE Iconv::Iconv)
   compile_alone(app/config_file.cpp app/option_sources.cpp)
   # The options are one unit of the unity build, and everything else is another.
   set_target_properties(raft-input PROPERTIES UNITY_BUILD_MODE GROUP)
