@@ -175,12 +175,17 @@ void SimulatedReplicas::take_turn(Machine& machine) {
 // A replica notices that a peer has stopped or moved, but not that a link drops its frames.
 void SimulatedReplicas::update_connections(Replica& replica) {
   for (const auto& [id, addresses] : replica.routes) {
-    const Replica* const peer = find(id);
+    Replica* const peer = find(id);
     const bool up = peer != nullptr && peer->running && replica.has_route_to(*peer);
     const std::uint64_t incarnation = up ? peer->incarnation : 0;
     const std::uint64_t before = std::exchange(replica.dialed[id], incarnation);
     if (before != 0 && before != incarnation) replica.core->set_reachable(id, false);
     replica.core->set_reachable(id, up);
+    // The transport dials every peer and introduces itself, even if it has no frame to send.
+    if (!up || peer == &replica || peer->connections[replica.id] == replica.incarnation) continue;
+    transmit(replica, *peer, {}, 0, [&replica, peer] {
+      if (opens_connection(replica, *peer)) peer->core->introduce(replica.id, replica.url);
+    });
   }
 }
 
