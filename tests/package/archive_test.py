@@ -48,7 +48,8 @@ class Packing(unittest.TestCase):
         cls.names = {name.removeprefix(cls.top + "/") for name in cls.tar.getnames()} - {cls.top}
 
     def test_it_replaces_only_the_older_archive_for_the_same_system(self):
-        version = subprocess.check_output([BUILD / "bin/raft", "--version"], text=True).split()[1]
+        version = subprocess.check_output([BUILD / "bin/raft", "--version"],
+                                          encoding="utf-8").split()[1]
         self.assertEqual({file.name for file in self.output.iterdir()},
                          {f"raft-book-{version}-linux-x86_64.tar.gz",
                           "raft-book-0.1-linux-arm64.tar.gz"})
