@@ -66,8 +66,8 @@ prepare_root() {
 # Prints what the reader owns outside the checkout and micromamba's package caches. They can change
 # nothing else. Directories are left out, because the caches need parents.
 readers_files() {
-  (cd "$root" && find . -xdev \
-    \( -path ".$checkout" -o -path ".$home/.local/share/mamba/pkgs" -o -path ".$home/.mamba/pkgs" \) \
+  (cd "$root" && find . -xdev \( -path ".$checkout" -o -path ".$home/.mamba/pkgs" \
+    -o -path ".$home/.local/share/mamba/pkgs" \) \
     -prune -o -uid "$reader" ! -type d -printf '%p, %s bytes, %t\n' | sort)
 }
 
@@ -81,10 +81,11 @@ step_book() {
 }
 
 step_exercise() {
-  local exercise=02-election/02-may-i-vote status=0
+  local exercise=02-election/02-may-i-vote report
   as_reader ./learn exercise start 2.2
-  as_reader ./learn exercise run 2.2 || status=$?
-  ((status == 1)) || fail "grading the starter of exercise 2.2 ended with status $status, not 1"
+  report=$(as_reader ./learn exercise run 2.2) && fail "the starter of exercise 2.2 was accepted"
+  echo "$report"
+  [[ $report == *"no second vote"* ]] || fail "the tests of exercise 2.2 did not run"
   as_reader cp exercises/$exercise/solution/may_vote.h my/$exercise/
   as_reader ./learn exercise run 2.2 || fail "the solution of exercise 2.2 was rejected"
 }
