@@ -4,13 +4,15 @@ systems in dark mode are missing. `repaired` writes copies without the faults; a
 overrides the theme's own files.
 
 Debian's Furo 2024.08.06 lacks the same colours. It loads the script as a module, which browsers
-refuse for a page opened from a file, and the script logs to the console on every scroll."""
+refuse for a page opened from a file, and the script logs to the console on every scroll. So
+does the minified script of conda-forge's Furo, which has none of the other faults."""
 
 import re
 from pathlib import Path
 
 IMPORT = re.compile(r'import (\* as )?Gumshoe from "./gumshoe-patched.js";')
 SCROLL_LOG = re.compile(r"console\.log\(`headerTop.*")
+MINIFIED_SCROLL_LOG = re.compile(r"console\.log\(`headerTop[^`]*`\),")
 NORMALIZE_IMPORT = "@import url(/javascript/normalize.css/normalize.css);"
 NORMALIZE = Path("/usr/share/nodejs/normalize.css/normalize.css")
 
@@ -20,7 +22,10 @@ def repaired(theme, out):
     static = theme / "theme/furo/static"
     script = (static / "scripts/furo.js").read_text(encoding="utf-8")
     if not IMPORT.search(script):
-        return []
+        if not MINIFIED_SCROLL_LOG.search(script):
+            return []
+        write(out / "scripts/furo.js", MINIFIED_SCROLL_LOG.sub("", script))
+        return [str(out)]
     gumshoe = (static / "scripts/gumshoe-patched.js").read_text(encoding="utf-8")
     write(out / "scripts/furo.js", classic_script(script, gumshoe))
     css = (static / "styles/furo.css").read_text(encoding="utf-8")

@@ -202,7 +202,7 @@ std::string code_kept_by_the_hasty_guard(const Txn& txn) {
   std::vector<std::string> responses;
   for (const char* code : {secret, "0815"}) {
     Store store;
-    store.execute(Put{.key = "safe/code", .value = code});
+    (void)store.execute(Put{.key = "safe/code", .value = code});
     responses.push_back(encoded(store.execute(txn)));
     const auto now =
         std::get<RangeResponse>(store.read(Range{.key = "safe/code"}).value().body).kvs;

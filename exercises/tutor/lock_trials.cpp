@@ -40,7 +40,7 @@ class Night {
   }
   // Its time is over, whether it knows or not.
   void lease_ends(const Program& program) {
-    store_.execute(LeaseRevoke{.id = program.lease});
+    (void)store_.execute(LeaseRevoke{.id = program.lease});
     note(fmt::format("{}'s lease expires.", program.name));
   }
   bool writes(const Program& program) {
@@ -49,7 +49,7 @@ class Night {
                      admitted ? "accepted" : "rejected"));
     return admitted;
   }
-  void somebody_else_writes() { store_.execute(Put{.key = "umbrellas"}); }
+  void somebody_else_writes() { (void)store_.execute(Put{.key = "umbrellas"}); }
 
   std::string story(std::string_view so) const { return story_ + std::string(so); }
 

@@ -40,7 +40,7 @@ class Display {
   std::pair<std::string, std::string> perform(Step step) {
     switch (step) {
       case Step::change:
-        store_.execute(Put{.key = "locker"});
+        (void)store_.execute(Put{.key = "locker"});
         watches_.applied(store_);
         return {"change", fmt::format("the store advances to revision {}", store_.revision())};
       case Step::ask:
