@@ -241,8 +241,8 @@ NO_JWT = "raftd was built without JWT (libjose-dev is not installed)"
 
 def has_jwt(raftd):
     """Whether this build supports JSON Web Tokens. The check opens no port."""
-    done = subprocess.run([raftd, "check-config", "--auth-token=jwt,"], capture_output=True,
-                          timeout=PATIENCE, check=False)
+    done = subprocess.run([raftd, "check-config", "--auth-token=jwt,sign-method=HS256"],
+                          capture_output=True, timeout=PATIENCE, check=False)
     return b"built without JWT" not in done.stderr
 
 
