@@ -249,6 +249,7 @@ class Floods(SingleMember):
             client.socket.sendall(frame(HEADERS, 0, 1, client.headers))
             for _ in range(128):
                 client.socket.sendall(frame(CONTINUATION, 0, 1, fields) * 128)  # about 1 MiB
+                time.sleep(0.05)  # newer versions of gRPC enlarge their buffer for a fast sender
         self.put(self.channel(), b"key")
         self.assertLess(self.peak_memory() - before, 64 * MEBIBYTE)
         self.assertNotIn("header guard", self.member.log())

@@ -30,7 +30,13 @@ namespace raft::service {
 namespace {
 
 // Of requests that are still on their way, together.
+#if GRPC_CPP_VERSION_MINOR <= 51
 constexpr std::size_t most_bytes_waiting = std::size_t{256} << 20;
+#else
+// gRPC 1.83 counts 16 KiB for each call, and rejects every new connection near this limit. It must
+// leave room for Cancellations::max_backlog calls, so that we close the guilty connection first.
+constexpr std::size_t most_bytes_waiting = std::size_t{768} << 20;
+#endif
 
 // More than any request may have, so that the limit is told in etcd's words.
 int most_bytes_received(std::size_t per_request) {
