@@ -42,6 +42,7 @@ CampaignResult run_campaign(const CampaignOptions& options) {
     // Each future joins its thread when it is destroyed. Xcode 16 has no std::jthread.
     std::vector<std::future<void>> threads;
     for (unsigned i = 1; i < options.threads; ++i) {
+      // NOLINTNEXTLINE(bugprone-exception-escape): terminate, or the future would hide the error
       threads.push_back(std::async(std::launch::async, [&work]() noexcept { work(); }));
     }
     work();

@@ -71,7 +71,7 @@ class PermissionWorkload final : public Workload {
       if (!auth.users.at("root").roles.contains("root")) return security::GrantRole{"root", "root"};
       return security::EnableAuth{};
     }
-    const security::AddUser add{user, dice.chance(70) ? "hash" : ""};
+    security::AddUser add{user, dice.chance(70) ? "hash" : ""};
     if (!auth.users.contains(user) && dice.chance(60)) return add;
     if (dice.chance(20)) return security::ChangePassword{user, "other hash"};
     const security::GrantRole grant{user, role};

@@ -10,7 +10,7 @@ set -euo pipefail
 
 version=0.15
 CHECKOUT=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-prefix=$CHECKOUT/build/tools/zig
+installed=$CHECKOUT/build/tools/zig
 # shellcheck source=../learn/conda.sh
 source "$CHECKOUT/code/learn/conda.sh"
 
@@ -25,13 +25,13 @@ if [[ -n ${ZIG:-} ]]; then
   exit 1
 fi
 if zig=$(command -v zig) && [[ $("$zig" version) == "$version".* ]]; then found "$zig"; fi
-[[ ! -e $prefix/complete ]] || found "$prefix/bin/zig"
+[[ ! -e $installed/complete ]] || found "$installed/bin/zig"
 
 find_conda >/dev/null || {
   echo "Cross-compiling needs zig $version. Put it on PATH, or install micromamba to get it." >&2
   exit 77
 }
 [[ ${1:-} != --check ]] || exit 0
-conda_create "$prefix" "zig=$version" >&2 || exit 1
-touch "$prefix/complete"
-found "$prefix/bin/zig"
+conda_create "$installed" "zig=$version" >&2 || exit 1
+touch "$installed/complete"
+found "$installed/bin/zig"

@@ -15,6 +15,8 @@ optimise(-O0 macos-branches)
 add_library(portable-sources OBJECT ${code}/cli/console/line_reader.cpp ${pipe}/child_process.cpp)
 target_include_directories(portable-sources PUBLIC ${code} ${pipe})
 optimise(-O0 portable-sources)
+# The linter and clangd must see these sources with the flags of the real programs.
+set_target_properties(macos-branches portable-sources PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
 
 test_program(portability-tests "macos-branches;portable-sources"
   fake_macos.cpp macos_test.cpp move_only_function_test.cpp)

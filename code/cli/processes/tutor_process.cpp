@@ -23,6 +23,7 @@ const char* find_python() {
     const std::string check = fmt::format(
         "{} -S -c 'import sys; sys.exit(sys.version_info < (3, 11))' </dev/null >/dev/null 2>&1",
         name);
+    // NOLINTNEXTLINE(bugprone-command-processor): the command has no input from the user
     if (std::system(check.c_str()) == 0) return name;
   }
   return nullptr;

@@ -9,7 +9,7 @@ namespace {
 // etcd's Go client logs in before it reopens a watch stream. It retries that only after UNAVAILABLE
 // with a text that is none of etcd's, and otherwise closes its watches for good.
 grpc::Status login_status(store::Error error) {
-  const grpc::Status status = status_of(error);
+  grpc::Status status = status_of(error);
   const bool temporary = error == store::Error::timeout || error == store::Error::stopped ||
                          error == store::Error::too_many_requests;
   if (!temporary) return status;

@@ -4,4 +4,5 @@
 #include <cstdint>
 
 // If the buffer is too small, stores the size that it needs and returns -1.
+// NOLINTNEXTLINE(bugprone-reserved-identifier): Apple chose the name
 int _NSGetExecutablePath(char* buffer, std::uint32_t* size);
