@@ -2,9 +2,8 @@
 // Adds macOS's file controls to Linux's header, and sends fcntl to fake_macos.cpp.
 #pragma GCC system_header
 
-#include <sys/types.h>
-
 #include_next <fcntl.h>
+#include <sys/types.h>
 
 #define F_PREALLOCATE 42
 #define F_FULLFSYNC 51
