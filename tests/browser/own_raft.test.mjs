@@ -185,6 +185,10 @@ inEditor('a newcomer passes level 1 step by step, on one screen', {}, async (pag
   await page.focus('.CodeMirror-code'); // the cursor is already in the first handler
   await page.keyboard.press('Enter');
   await page.keyboard.insertText(firstLines);
+  // CodeMirror reads text that arrives without key events only 80 ms later.
+  await page.waitForFunction((line) =>
+    document.querySelector('.CodeMirror').CodeMirror.getValue().includes(line),
+  firstLines.split('\n').at(-1).trim());
   await runAndExpect('Step 1: passed.');
   const preview = page.frameLocator('.own-preview iframe');
   await preview.locator('.is-asked').waitFor();
