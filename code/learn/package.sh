@@ -41,8 +41,12 @@ make_debian_package() { # make_debian_package programs|library|book
   require_linux "Debian packages contain Linux programs" "$remedy"
   has dpkg || fail "./learn package makes Debian packages, and this system has no dpkg." \
     "$remedy"
-  [[ $1 == book ]] ||
-    require_packages "${BUILD_PACKAGES[@]}" "${RAFTD_PACKAGES[@]}" "${PACKAGING_PACKAGES[@]}"
+  ! uses_environment ||
+    fail "Debian packages cannot be built in the private environment, which this checkout uses." \
+      "Set RAFT_ENVIRONMENT=system, or make an archive with ./learn package archives."
+  # libjose is required here, so that a package never lacks JWT.
+  [[ $1 == book ]] || RAFT_ENVIRONMENT=system require_packages "${BUILD_PACKAGES[@]}" \
+    "${RAFTD_PACKAGES[@]}" "${PACKAGING_PACKAGES[@]}" 'libjose-dev:<jose/jws.h>'
   case $1 in
     programs) build_targets "building the programs" build raft-program raftd raft-member-sim ;;
     library) build_targets "building the library" build raft-{net,store,tools,bugs} ;;

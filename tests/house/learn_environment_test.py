@@ -182,6 +182,14 @@ class Choice(Checkout):
         self.assertIn(f"ran with {self.system}/cmake", self.learn("run"))
         self.assertEqual(self.installed_specs(), [])
 
+    def test_debian_packages_are_never_built_in_the_environment(self):
+        for name in ("dpkg", "dpkg-shlibdeps"):
+            self.install(name)
+        self.assertIn("libjose-dev", self.learn("package", "library", code=1))
+        self.assertEqual(self.installed_specs(), [])
+        self.learn("run")
+        self.assertIn("RAFT_ENVIRONMENT=system", self.learn("package", "library", code=1))
+
     def test_apt_get_is_preferred_where_it_is_permitted(self):
         self.install_apt()
         self.learn("run", code=4)  # the fake installs nothing

@@ -63,7 +63,7 @@ class Packages(unittest.TestCase):
             self.assertIn(f"{name}_{version}+{release}", self.packages[kind].name)
 
     def test_the_programs_depend_on_their_shared_libraries_and_python(self):
-        for name in ("libc6 ", "libgrpc++", "libreadline", "python3 "):
+        for name in ("libc6 ", "libgrpc++", "libjose", "libreadline", "python3 "):
             self.assertIn(name, field(self.packages["programs"], "Depends"))
 
     def test_the_maintainer_comes_from_the_environment(self):
