@@ -80,7 +80,13 @@ if(EXISTS "${COMPILER_PREFIX}/conda-meta" AND NOT CMAKE_CROSSCOMPILING)
   endforeach()
 endif()
 # Debian's Python has the modules that apt-get installs, so only CMAKE_PREFIX_PATH comes before it.
-find_program(PYTHON python3 HINTS /usr/bin)
+function(is_recent_python result program)
+  execute_process(COMMAND ${program} -c "import tomllib" RESULT_VARIABLE failed ERROR_QUIET) # 3.11
+  if(failed)
+    set(${result} FALSE PARENT_SCOPE)
+  endif()
+endfunction()
+find_program(PYTHON python3 HINTS /usr/bin VALIDATOR is_recent_python)
 
 find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)

@@ -135,7 +135,7 @@ foreach(test ${tests})
   if(NOT version)
     exercise_target(${target}-starter ${folder} ${folder}/starter)
     exercise_target(${target}-solution ${folder} ${folder}/solution)
-  elseif(PYTHON) # found by tests/exercises
+  elseif(PYTHON)
     set(with ${CMAKE_CURRENT_BINARY_DIR}/answers/${target}-solution)
     exercise_target(${target}-starter ${folder} ${PROJECT_SOURCE_DIR}/code/plain/${version})
     exercise_target(${target}-solution ${folder} ${with})

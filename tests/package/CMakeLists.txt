@@ -63,7 +63,7 @@ if(NOT ESBUILD)
 endif()
 foreach(name archive unpacked)
   add_test_unless("${missing}" package.${name}
-    ${PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py -v)
+    ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py -v)
   set_tests_properties(package.${name} PROPERTIES ENVIRONMENT
     "RAFT_BUILD=${PROJECT_BINARY_DIR};RAFT_ARCHIVE=${CMAKE_CURRENT_BINARY_DIR}/archive.tar.gz")
 endforeach()
