@@ -1,4 +1,4 @@
-# Five libraries, and the program on top of them. The folders stand in the order in which they build
+# The libraries, and the program on top of them. The folders stand in the order in which they build
 # on each other (docs/architecture.md). `raft::core` needs the standard library and nothing else;
 # `raft::server` and `raft::store` too, but for the file that performs disk operations, which needs
 # POSIX.

@@ -32,7 +32,7 @@ constexpr const char* examples =
     R"(A scenario is a text file that scripts a run: timeouts, messages, crashes and
 the expected results. A node is the version of Raft that the simulated servers
 run. A rule is a part of a node that you can disable, to see why Raft needs it.
-The plain-* nodes run the code that chapters 2 to 5 explain.
+The plain-* nodes run the code that chapters 2 to 10 explain.
 
 Start with these{}:
   raft demo 2
