@@ -186,11 +186,10 @@ class LineReader {
 
   std::optional<std::int64_t> moment(const AnyJson& field) {
     if (!field.is_number_integer()) return std::nullopt;
-    if (field.is_number_unsigned() && *field.get_ptr<const AnyJson::number_unsigned_t*>() >
-                                          std::numeric_limits<std::int64_t>::max()) {
-      return std::nullopt;
-    }
-    return *field.get_ptr<const AnyJson::number_integer_t*>();
+    if (!field.is_number_unsigned()) return *field.get_ptr<const AnyJson::number_integer_t*>();
+    const auto time = *field.get_ptr<const AnyJson::number_unsigned_t*>();
+    if (time > std::numeric_limits<std::int64_t>::max()) return std::nullopt;
+    return static_cast<std::int64_t>(time);
   }
   void read_times() {
     constexpr const char* right = "an integer, at most 9223372036854775807";
