@@ -50,6 +50,7 @@ dependencies:
   - grpcio  # [linux]
   - jq
   - jsonschema
+  - procps-ng  # [linux]
   - protobuf  # [linux]
   - pyyaml
   - xz

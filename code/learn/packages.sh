@@ -14,7 +14,7 @@ EXERCISE_PACKAGES=(python3:python3 'libgtest-dev:<gtest/gtest.h>?' 'libgmock-dev
 TEST_PACKAGES=('libgtest-dev:<gtest/gtest.h>' 'libgmock-dev:<gmock/gmock.h>'
   'libbenchmark-dev:<benchmark/benchmark.h>' python3:python3
   'python3-jsonschema:import jsonschema' 'python3-yaml:import yaml' xz-utils:xz cmark-gfm:cmark-gfm
-  'valgrind:valgrind?' 'codespell:codespell?' 'git:git?')
+  'valgrind:valgrind?' 'codespell:codespell?' 'git:git?' 'procps:ps?')
 SANITIZER_PACKAGES=(clang-19:clang++-19 lld-19:ld.lld-19 libclang-rt-19-dev:)
 COVERAGE_PACKAGES=("${SANITIZER_PACKAGES[@]}" llvm-19:llvm-cov-19)
 # The playground is compiled to WebAssembly.

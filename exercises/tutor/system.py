@@ -13,6 +13,7 @@ LINUX = sys.platform == "linux"
 # macOS rejects any limit below what its shared libraries map, which is hundreds of gigabytes.
 CAN_LIMIT_ADDRESS_SPACE = LINUX
 MEMORY_POLL_SECONDS = 0.25
+PS = "/bin/ps"
 
 
 @dataclass(frozen=True)
@@ -36,7 +37,7 @@ def parse_cpu_time(text: str) -> float:
 def running_processes() -> list[Process]:
     """All processes except zombies. It needs no /proc."""
     columns = [f"-o{name}=" for name in ("pid", "ppid", "pgid", "time", "rss", "state")]
-    with subprocess.Popen(["/bin/ps", "-A", *columns], stdin=subprocess.DEVNULL,
+    with subprocess.Popen([PS, "-A", *columns], stdin=subprocess.DEVNULL,
                           stdout=subprocess.PIPE, encoding="ascii", env={"LC_ALL": "C"}) as ps:
         rows = [line.split() for line in ps.communicate()[0].splitlines()]
     return [Process(int(pid), int(parent), int(group), parse_cpu_time(time), int(kib) * 1024)

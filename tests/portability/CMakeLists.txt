@@ -4,6 +4,7 @@ if(NOT CMAKE_SYSTEM_NAME STREQUAL "Linux")
   return()
 endif()
 
+include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
 set(code ${PROJECT_SOURCE_DIR}/code)
 set(pipe ${PROJECT_SOURCE_DIR}/exercises/own-raft/pipe)
 add_library(macos-branches OBJECT ${code}/cli/files/program_path.cpp
@@ -25,6 +26,6 @@ add_test(NAME portability.branches COMMAND portability-tests --gtest_brief=1)
 
 # The tutor and the grader limit the address space, which sanitizers cannot live with.
 if(RAFT_PROVES_EXERCISES_IN_CPP)
-  add_test(NAME portability.scripts
-    COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/scripts_test.py -v)
+  add_test_unless("" portability.scripts
+    ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/scripts_test.py -v)
 endif()

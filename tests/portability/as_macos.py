@@ -7,6 +7,7 @@ import importlib
 import os
 import resource
 import runpy
+import shutil
 import sys
 from pathlib import Path
 from unittest import mock
@@ -20,6 +21,10 @@ def pretend():
     system = importlib.import_module("system")  # the standard library must see the real platform
     with mock.patch("sys.platform", "darwin"):
         importlib.reload(system)
+    system.PS = shutil.which("ps")
+    if not system.PS:
+        print("skipped: ps is not installed")
+        sys.exit(77)
     del os.sched_getaffinity, os.waitid
     real_setrlimit, real_wait4 = resource.setrlimit, os.wait4
 

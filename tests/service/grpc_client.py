@@ -54,15 +54,18 @@ def load_methods():
         ["protoc", "--include_imports", "--descriptor_set_out=/dev/stdout", "rpc.proto",
          "lock.proto"], cwd=PROTO_FOLDER, stdout=subprocess.PIPE, check=True).stdout
     pool = descriptor_pool.DescriptorPool()
-    factory = message_factory.MessageFactory(pool)
+    if hasattr(message_factory, "GetMessageClass"):
+        class_of = message_factory.GetMessageClass
+    else:  # Debian's protobuf
+        class_of = message_factory.MessageFactory(pool).GetPrototype
     methods = {}
     for file in descriptor_pb2.FileDescriptorSet.FromString(compiled).file:
         pool.Add(file)
         for service in pool.FindFileByName(file.name).services_by_name.values():
             for method in service.methods:
                 methods[method.name] = Method(f"/{service.full_name}/{method.name}",
-                                              factory.GetPrototype(method.input_type),
-                                              factory.GetPrototype(method.output_type))
+                                              class_of(method.input_type),
+                                              class_of(method.output_type))
     return methods
 
 
