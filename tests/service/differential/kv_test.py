@@ -1,5 +1,8 @@
 """The KV service."""
 
+import re
+import subprocess
+
 from grpc_client import Error, prefix
 
 from . import differences
@@ -12,9 +15,16 @@ def put(key, **fields):
     return {"request_put": {"key": key, **fields}}
 
 
+def keeps_ties_in_order(etcd):
+    """etcd's sort is unstable. Since Go 1.19, it happens to be stable for this few keys."""
+    version = subprocess.check_output([etcd, "--version"], encoding="utf-8")
+    return int(re.search(r"Go Version: go1\.(\d+)", version)[1]) >= 19
+
+
 class KeyValue(Comparison):
     def test_random_requests(self):
-        requests = RandomRequests(self.random, self.revision(), self.settings.one_member)
+        requests = RandomRequests(self.random, self.revision(), self.settings.one_member,
+                                  allow_ties=keeps_ties_in_order(self.settings.etcd))
         failures = 0
         for number in range(self.settings.requests):
             at, (method, fields) = self.random.choice(self.members), requests.request()

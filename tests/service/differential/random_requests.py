@@ -7,8 +7,9 @@ LEASES = range(1, 6)
 class RandomRequests:
     """Each method returns the fields of a request."""
 
-    def __init__(self, random, revision, one_member):
+    def __init__(self, random, revision, one_member, allow_ties=True):
         self.random, self.one_member = random, one_member
+        self.sort_targets = 5 if allow_ties else 1  # only the first, the key, has no ties
         self.revision = revision  # the caller keeps it current
 
     def maybe(self, value, probability=0.2):
@@ -40,7 +41,7 @@ class RandomRequests:
         return self.key_range() | filters | {
             "limit": limit, "revision": self.maybe(self.some_revision(), 0.1), "sort_order": order,
             # A limit with a sort target and no sort order is a deliberate difference.
-            "sort_target": self.random.randrange(5) if order or not limit else 0,
+            "sort_target": self.random.randrange(self.sort_targets) if order or not limit else 0,
             "serializable": self.maybe(True), "keys_only": self.maybe(True),
             "count_only": self.maybe(True, 0.1)}
 

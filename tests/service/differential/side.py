@@ -1,5 +1,7 @@
 """One of the two clusters under comparison. Its results contain names instead of IDs and URLs."""
 
+from collections.abc import MutableSequence
+
 from cluster import Member, free_ports, insist, wait_until
 from grpc_client import Error
 from grpc_cluster import GrpcCluster
@@ -102,7 +104,7 @@ class Side:
         result = {}
         for field, value in message.ListFields():
             name = f"{message.DESCRIPTOR.name}.{field.name}"
-            if field.label == field.LABEL_REPEATED:
+            if isinstance(value, MutableSequence):  # a repeated field
                 value = [self.normalized_value(name, one, at) for one in value]
                 result[field.name] = (sorted(value, key=repr) if field.name in UNORDERED_FIELDS
                                       else value)
