@@ -29,9 +29,14 @@ function(own_sources result target)
 endfunction()
 
 # A response file, because generator expressions cannot escape text for JSON.
-function(write_flags target file)
+function(write_flags target file) # the remaining arguments are its sources
   set(includes "$<REMOVE_DUPLICATES:$<TARGET_PROPERTY:${target},INCLUDE_DIRECTORIES>>")
   set(definitions "$<TARGET_PROPERTY:${target},COMPILE_DEFINITIONS>")
+  foreach(source ${ARGN})
+    get_property(more SOURCE ${PROJECT_SOURCE_DIR}/${source} TARGET_DIRECTORY ${target}
+      PROPERTY COMPILE_DEFINITIONS)
+    list(APPEND definitions ${more})
+  endforeach()
   file(GENERATE OUTPUT ${file} CONTENT "-xc++ -std=c++${CMAKE_CXX_STANDARD}
 $<$<BOOL:${includes}>:\"-I$<JOIN:${includes},\"\n\"-I>\">
 $<$<BOOL:${definitions}>:'-D$<JOIN:${definitions},'\n'-D>'>
@@ -56,7 +61,7 @@ function(write_clangd_database)
     if(NOT sources OR NOT exported)
       continue()
     endif()
-    write_flags(${target} ${output}/${target}.flags)
+    write_flags(${target} ${output}/${target}.flags ${sources})
     foreach(source ${sources})
       cmake_path(GET source PARENT_PATH folder)
       set(headers "")

@@ -15,6 +15,7 @@ ROOT = Path(__file__).resolve().parents[2]
 SAMPLE = [
     "code/store/store.cpp",  # code/plain/ has a folder of the same name
     "code/clients/sessions.h",  # the same, in a folder with no sources
+    "code/cli/files/installation.cpp",  # has a definition of its own
     "code/plain/availability/server.cpp",
     "tests/store/alarms_test.cpp",
 ]
