@@ -10,7 +10,5 @@ foreach(file ${BROWSER_TESTS})
   string(REGEX REPLACE "^browser[.]smoke$" smoke.pages test browser.${name})
   add_node_test("${reason}" ${test} ${file})
   set_tests_properties(${test} PROPERTIES
-    ENVIRONMENT "RAFT=$<TARGET_FILE:raft-program>;RAFTD=$<$<TARGET_EXISTS:raftd>:$<TARGET_FILE:raftd>>"
-    TIMEOUT 600)
+    ENVIRONMENT "RAFT=$<TARGET_FILE:raft-program>;RAFTD=$<$<TARGET_EXISTS:raftd>:$<TARGET_FILE:raftd>>")
 endforeach()
-set_tests_properties(browser.slides PROPERTIES TIMEOUT 1800) # visits every slide twice
