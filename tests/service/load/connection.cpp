@@ -100,6 +100,7 @@ Connection::Connection(const std::string& address, bool tls)
   nghttp2_session_callbacks_del(callbacks);
   session_.reset(session);
   nghttp2_submit_settings(session, NGHTTP2_FLAG_NONE, nullptr, 0);
+  send();  // a server closes a silent connection, and connecting the other clients takes a while
 }
 
 Connection::~Connection() { ::close(socket_); }
