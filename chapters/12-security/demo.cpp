@@ -244,7 +244,7 @@ class SecureCluster {
 void attack_the_program(Telling& tell) {
   tell.heading("The chapter's program");
   tell.say(
-      "These are the replicas of code/plain/security, without their sockets. S3 is down. Each line "
+      "These are the replicas of the plain database, without their sockets. S3 is down. Each line "
       "arrives with the name in its sender's certificate. Mallory may use the keys under coats/. "
       "She tries to take Ada's seat with a put, and then with a forged snapshot from S3.");
   const std::string forged =
