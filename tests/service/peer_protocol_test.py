@@ -16,7 +16,7 @@ import sys
 import tempfile
 import unittest
 
-from cluster import PATIENCE, Cluster, b64, wait_until
+from cluster import PATIENCE, Cluster, Member, b64, free_ports, wait_until
 from peer_client import PeerConnection, introduction
 
 try:
@@ -149,6 +149,21 @@ class MixedReleases(PeerPort):
             self.assertEqual(member.ended(), 1)
         self.assertIn(UPGRADE, member.log())
         self.assertEqual(os.listdir(os.path.join(cluster.folder, "b.raft")), [])
+
+    def test_a_failed_join_suggests_member_add_only_if_the_member_was_not_added(self):
+        cluster = self.cluster(1)
+        founder, joiner = cluster.members[0], Member(cluster.folder, "b", *free_ports(3))
+        cluster.members.append(joiner)
+        cluster.tell(joiner, "--initial-cluster-state", "existing")
+        joiner.start()
+        self.assertEqual(joiner.ended(), 1)
+        self.assertIn("Check that --initial-cluster", joiner.log())
+        self.assertNotIn("member add", joiner.log())
+
+        self.start(founder)
+        joiner.start()
+        self.assertEqual(joiner.ended(), 1)
+        self.assertIn(f"member add b --peer-urls={joiner.peer_url}", joiner.log())
 
 
 if __name__ == "__main__":

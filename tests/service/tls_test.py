@@ -71,6 +71,7 @@ class Strangers(unittest.TestCase):
         spy.start()
         self.addCleanup(spy.stop, signal.SIGKILL)
         spy.wait_until_it_says("the certificate is not that of a member")
+        spy.wait_until_it_says("Check --peer-cert-file.")
 
 
 class Relay:

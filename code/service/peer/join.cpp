@@ -1,6 +1,7 @@
 #include "service/peer/join.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <chrono>
 #include <cstdint>
@@ -62,6 +63,20 @@ std::expected<Identity, std::string> joined_identity(const JoinResponse& respons
   return std::unexpected("the response to the join request is invalid; try again");
 }
 
+std::string join_advice(const std::string& error, bool is_from_member,
+                        const AddressBook::Entry& self) {
+  if (!is_from_member) {
+    return "Check that --initial-cluster has a running member's peer URL, and check the peer TLS "
+           "options if you use them.";
+  }
+  if (error.ends_with(not_added)) {
+    return fmt::format("Add it first: etcdctl member add {} --peer-urls={}", self.name,
+                       fmt::join(self.peer_urls, ","));
+  }
+  if (error.ends_with(wrong_peer_certificate)) return "Check --peer-cert-file.";
+  return "Check the cluster with etcdctl endpoint health, then start this member again.";
+}
+
 std::expected<Identity, std::string> join_cluster(const AddressBook& configured,
                                                   const AddressBook::Entry& self,
                                                   const TlsFiles& files,
@@ -89,10 +104,8 @@ std::expected<Identity, std::string> join_cluster(const AddressBook& configured,
     }
     std::this_thread::sleep_for(join_retry_pause);
   }
-  return std::unexpected(
-      fmt::format("{0} cannot join the cluster: {1}\nAdd it first: etcdctl member add {0} "
-                  "--peer-urls={2}",
-                  self.name, error, self.peer_urls.front()));
+  return std::unexpected(fmt::format("{} cannot join the cluster: {}\n{}", self.name, error,
+                                     join_advice(error, error_is_from_member, self)));
 }
 
 }  // namespace

@@ -8,8 +8,6 @@
 namespace raft::service {
 namespace {
 
-constexpr const char* not_added = "no member has these peer URLs";
-
 JoinResponse join_failure(store::Error error) {
   if (error != store::Error::member_exists) return {.error = std::string(describe(error).text)};
   return {.error =

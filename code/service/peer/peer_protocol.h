@@ -26,6 +26,9 @@ inline constexpr const char* upgrade_together =
     "the members run raftd releases with incompatible peer protocols (gRPC and framed TCP). Stop "
     "all members, upgrade them together, then start them again";
 
+/// The reason for rejecting a JoinRequest from a member that has not been added.
+inline constexpr const char* not_added = "no member has these peer URLs";
+
 /// A running member describes itself.
 struct Introduction {
   member::AddressBook::Entry member = {};
