@@ -76,6 +76,10 @@ struct Perform {
           "can fail only to sync",
           "start the scenario with 'node storage' to simulate files");
     }
+    if ((a.file_fault || a.of_snapshot) && stage.setup().node->name.starts_with("plain-")) {
+      return failed("the plain database does not support 'loses', 'reverts' or 'rots snapshot'",
+                    "use 'rots' to corrupt its file, or start the scenario with 'node compaction'");
+    }
     for (const ServerId server : a.server ? ServerSet{*a.server} : stage.servers()) {
       DiskModel model = stage.disk_model(server);
       a.change(model);

@@ -98,5 +98,16 @@ TEST(ScenarioDisk, OfValuesCannotDoWhatOnlyBytesCan) {
               HasSubstr("S1 has no synced data to corrupt"));
 }
 
+TEST(ScenarioDisk, AFaultThatThePlainDatabaseLacksNamesANodeThatHasIt) {
+  for (const std::string fault : {"rots snapshot", "loses snapshot", "reverts all"}) {
+    const std::string steps =
+        "servers 3\ntimeout S1\ndeliver all\ndisk S1 backup\npropose S1 x=1\ndeliver all\n"
+        "compact S1\nrun 10ms\ncrash S1\ndisk S1 " +
+        fault + "\n";
+    EXPECT_THAT(failure("node plain-compaction\n" + steps).hint, HasSubstr("'node compaction'"))
+        << fault;
+  }
+}
+
 }  // namespace
 }  // namespace raft::scenario_disk_test
