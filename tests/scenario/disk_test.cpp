@@ -106,6 +106,7 @@ TEST(ScenarioDisk, AFaultThatThePlainDatabaseLacksNamesANodeThatHasIt) {
         fault + "\n";
     EXPECT_THAT(failure("node plain-compaction\n" + steps).hint, HasSubstr("'node compaction'"))
         << fault;
+    EXPECT_TRUE(run("node compaction\n" + steps).passed()) << fault;
   }
 }
 
