@@ -555,6 +555,7 @@ class SmallHouse(unittest.TestCase):
             command = ["timeout", "60", "sh", "-c", "echo hello >pipe"]
             [reader]
             description = "waits for the writer, then fails late"
+            rotation = 1
             background = true
             command = ["timeout", "60", "sh", "-c", "echo $(cat pipe) at $(nice); sleep 2; false"]
             """, encoding="utf-8")

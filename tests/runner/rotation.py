@@ -34,9 +34,11 @@ def chosen_group(table: Table, argument: str | None) -> int:
 
 def ci_areas(table: Table, group: int) -> list[str]:
     """The areas that CI runs after the default one."""
-    return [area.name for area in table.areas.values() if area.ci or area.rotation == group]
+    return [area.name for area in table.areas.values()
+            if not area.background and (area.ci or area.rotation == group)]
 
 
-def background_areas(table: Table) -> list[str]:
+def background_areas(table: Table, group: int) -> list[str]:
     """The areas that CI runs at the same time as those of `ci_areas`."""
-    return [area.name for area in table.areas.values() if area.background]
+    return [area.name for area in table.areas.values()
+            if area.background and (area.ci or area.rotation == group)]

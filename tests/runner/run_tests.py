@@ -4,7 +4,7 @@
     run_tests.py areas                 list the areas with their descriptions
     run_tests.py ci-group [GROUP]      print the rotation's group: this one, or the commit's
     run_tests.py ci-areas GROUP        print the areas that CI then runs after the default one
-    run_tests.py ci-background         print the areas that CI runs at the same time as those
+    run_tests.py ci-background GROUP   print the areas that CI runs at the same time as those
     run_tests.py needs AREA...         print what must be installed for these areas
     run_tests.py plan AREA...          forget their old results, and print their steps
     run_tests.py run STEP              run one step and store its results
@@ -86,8 +86,8 @@ def main(arguments: Sequence[str]) -> bool:
             print(rotation.chosen_group(table, group[0] if group else None))
         case ["ci-areas", number]:
             print(*rotation.ci_areas(table, rotation.chosen_group(table, number)))
-        case ["ci-background"]:
-            print(*rotation.background_areas(table))
+        case ["ci-background", number]:
+            print(*rotation.background_areas(table, rotation.chosen_group(table, number)))
         case ["needs", *words]:
             print(*sorted({need for area in table.select(words) for need in area.needs}))
         case ["plan", *words]:

@@ -89,6 +89,13 @@ class Rotation(unittest.TestCase):
         self.assertEqual(rotation.ci_areas(self.table, 1), ["lint", "disk", "wal"])
         self.assertEqual(rotation.ci_areas(self.table, 2), ["lint", "asan"])
 
+    def test_a_background_area_runs_once_and_only_with_its_group(self) -> None:
+        table = Table([Area("lint", "", ci=True, background=True), Area("disk", "", rotation=1),
+                       Area("macos", "", rotation=2, background=True)])
+        self.assertEqual(rotation.background_areas(table, 1), ["lint"])
+        self.assertEqual(rotation.background_areas(table, 2), ["lint", "macos"])
+        self.assertEqual(rotation.ci_areas(table, 2), [])
+
     def test_an_unknown_group_is_rejected(self) -> None:
         self.assertEqual(rotation.chosen_group(self.table, "2"), 2)
         for word in ("0", "3", "asan", ""):
@@ -108,11 +115,12 @@ class RealTable(unittest.TestCase):
 
     def test_ci_runs_every_area_for_at_least_one_commit_in_six(self) -> None:
         runs: Counter[str] = Counter()
-        always = rotation.background_areas(self.table)
         for number in range(3000):
             commit = hashlib.sha1(str(number).encode()).hexdigest()
-            names = rotation.ci_areas(self.table, rotation.group_of_commit(self.table, commit))
-            runs.update(area.name for area in self.table.select(["default", *always, *names]))
+            group = rotation.group_of_commit(self.table, commit)
+            names = rotation.ci_areas(self.table, group)
+            names += rotation.background_areas(self.table, group)
+            runs.update(area.name for area in self.table.select(["default", *names]))
         self.assertEqual([name for name, area in self.table.areas.items()
                           if checks_something(area) and runs[name] < 450], [])
 
@@ -121,11 +129,13 @@ class RealTable(unittest.TestCase):
                              {area.name for area in self.table.select(["asan"])})
 
     def test_a_background_area_is_one_command_that_can_follow_the_default_area(self) -> None:
-        for name in rotation.background_areas(self.table):
-            area = self.table.areas[name]
-            self.assertEqual(area, Area(name, area.description, background=True, needs=area.needs,
-                                        command=area.command))
-            installed = {*self.table.areas["default"].needs, "linters"}  # they install themselves
+        # The linters install themselves, and the need `service` includes OpenSSL.
+        installed = {*self.table.areas["default"].needs, "linters", "openssl"}
+        for name, area in self.table.areas.items():
+            if not area.background:
+                continue
+            self.assertEqual(area, Area(name, area.description, ci=area.ci, rotation=area.rotation,
+                                        background=True, needs=area.needs, command=area.command))
             self.assertLessEqual(set(area.needs), installed, name)
 
     def test_contributing_gives_existing_areas_for_every_folder_of_the_code(self) -> None:
