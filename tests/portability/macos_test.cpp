@@ -155,6 +155,7 @@ TEST(MacosChildProcess, counts_the_memory_of_a_grandchild) {
 [[noreturn]] void echo_typed_lines(const char* terminal_name) {
   ::setsid();
   const int terminal = ::open(terminal_name, O_RDWR);
+  if (terminal < 0) ::_exit(1);
   for (const int stream : {STDIN_FILENO, STDOUT_FILENO}) ::dup2(terminal, stream);
   LineReader reader("ready>", nullptr);
   while (const auto line = reader.next()) std::printf("[%s]\n", line->c_str());

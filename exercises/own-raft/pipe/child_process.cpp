@@ -73,6 +73,7 @@ void wait_for_lifeline() {
   sigaddset(&exits, SIGCHLD);
   ::sigprocmask(SIG_UNBLOCK, &exits, nullptr);
   char byte = 0;
+  // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection): the lock is a forked copy
   [[maybe_unused]] const ssize_t size = ::read(lifeline_fd, &byte, 1);
   ::sigprocmask(SIG_BLOCK, &exits, nullptr);
 }

@@ -72,6 +72,8 @@ std::uint64_t resident_bytes_of(pid_t process) {
 bool kill_children() {
   std::array<char, 4096> list{};
   const int file = ::open("/proc/thread-self/children", O_RDONLY);
+  if (file < 0) return false;
+  // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection): the lock is a forked copy
   const ssize_t size = ::read(file, list.data(), list.size());
   ::close(file);
   if (size <= 0) return false;
