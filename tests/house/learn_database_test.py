@@ -184,6 +184,7 @@ class Database(unittest.TestCase):
         for command in re.findall(r"(?m)^g\+\+ .*", steps):
             subprocess.run(command.split(), check=True, **where)
 
+        before = set(self.root.iterdir())
         servers = {}
         for command in re.findall(r"`(\./server \d)`", steps):
             log = self.root / f"{command[-1]}.log"
@@ -207,7 +208,9 @@ class Database(unittest.TestCase):
         killed.kill()
         killed.wait()
         check(*read)
-        self.assertEqual(len(list(self.root.glob(re.search(r"files, `(.*?)`", steps)[1]))), 3)
+        created = set(self.root.iterdir()) - before - set(servers)
+        self.assertIn(self.root / "server1.data", created)
+        self.assertEqual(set(self.root.glob(re.search(r"files, `(.*?)`", steps)[1])), created)
 
 
 if __name__ == "__main__":
