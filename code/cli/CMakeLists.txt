@@ -50,5 +50,6 @@ add_executable(raft-member-sim EXCLUDE_FROM_ALL member_sim/main.cpp console/as_t
   files/program_path.cpp files/whole_file.cpp)
 target_link_libraries(raft-member-sim PRIVATE raft-member-simulation raft-member-switchable
   raft-player CLI11::CLI11)
+target_compile_definitions(raft-member-sim PRIVATE RAFT_VERSION="${PROJECT_VERSION}")
 optimise(-O1 raft-member-sim)
 install(TARGETS raft-member-sim RUNTIME COMPONENT program OPTIONAL)

@@ -54,6 +54,11 @@ class Packages(unittest.TestCase):
         for package in cls.packages.values():
             output("dpkg-deb", "--extract", package, UNPACKED)
 
+    def test_every_program_reports_the_same_version(self):
+        version = output(UNPACKED / "usr/bin/raft", "--version").split()[1]
+        for program in (UNPACKED / "usr/bin").iterdir():
+            self.assertEqual(output(program, "--version").split(), [program.name, version])
+
     def test_file_names_have_the_version_and_the_release(self):
         version = output(BUILD / "bin/raft", "--version").split()[1]
         system = platform.freedesktop_os_release()

@@ -91,6 +91,7 @@ void add_options(CLI::App& app, Options& options) {
   app.footer(with_installed_paths(details));
   app.get_formatter()->column_width(18);
   app.set_help_flag("-h,--help", "Show this help");
+  app.set_version_flag("--version", "raft-member-sim " RAFT_VERSION, "Show the version");
   app.add_option("--seeds", options.seeds, "Number of seeds (default: 1000, or 1 with --seed)")
       ->check(number_from(1, max))
       ->type_name("N");
