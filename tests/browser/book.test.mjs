@@ -164,6 +164,13 @@ inBook('of a long listing the rest is folded, and all of it is printed', store, 
     assert.ok((await tall(code)) > 50);
   });
 
+inBook('in print, the title of a hint stays on the page of its text',
+  'exercises/01-background/01-majority/exercise.html', {}, async (page) => {
+    await page.emulateMedia({ media: 'print' });
+    const title = page.locator('.exercise-hint summary').first();
+    assert.equal(await title.evaluate((e) => getComputedStyle(e).breakAfter), 'avoid');
+  });
+
 inBook('a listing links a name once, and none that is not the book\'s', store, {},
   async (page) => {
     const names = await page.locator(`${annotated} .code-link`).allTextContents();
