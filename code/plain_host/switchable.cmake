@@ -11,6 +11,20 @@ function(write_if_different path text)
   file(COPY_FILE ${path}.new ${path} ONLY_IF_DIFFERENT)
 endfunction()
 
+# Sets `result` to the text of a file in code/plain/, or of the file that it forwards to.
+function(read_plain_header name result)
+  cmake_path(SET source NORMALIZE ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../plain/${name})
+  get_property(known DIRECTORY PROPERTY CMAKE_CONFIGURE_DEPENDS)
+  if(NOT source IN_LIST known) # Ninja rejects a duplicate
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
+  endif()
+  file(READ ${source} text)
+  if(text MATCHES "#include \"[.][.]/([a-z/.]+)\"")
+    read_plain_header(${CMAKE_MATCH_1} text)
+  endif()
+  set(${result} "${text}" PARENT_SCOPE)
+endfunction()
+
 # Sets `rules_VERSION_FILE` to the file's rules, and adds any new ones to `all_rules`.
 function(make_switchable_plain_header source version directory)
   cmake_path(GET source STEM stem)
@@ -21,6 +35,15 @@ function(make_switchable_plain_header source version directory)
     string(APPEND text "namespace plain_${version}_${stem} = plain_${CMAKE_MATCH_1}_${stem};\n")
     string(PREPEND text "#pragma once\n")
   endif()
+
+  # These files define members of Replica, so they must be in its namespace.
+  foreach(part checks voters)
+    if(text MATCHES "#include \"${part}[.]h\"")
+      read_plain_header(${version}/${part}.h definitions)
+      string(REPLACE "#pragma once" "" definitions "${definitions}")
+      string(REPLACE "#include \"${part}.h\"" "${definitions}" text "${text}")
+    endif()
+  endforeach()
 
   string(REGEX MATCHALL "// rule: [a-z-]+" marks "${text}")
   foreach(mark IN LISTS marks)
@@ -43,7 +66,7 @@ function(make_switchable_plain_header source version directory)
   string(REPLACE "namespace plain {" "namespace plain_${version}_${stem} {\n${imports}" text "${text}")
   string(REPLACE "#pragma once" "#pragma once\n#include \"plain_host/rule_switch.h\"" text "${text}")
   # The simulator has its own disk, and WebAssembly has no POSIX.
-  string(REGEX REPLACE "struct PosixDisk.*\n};" "" text "${text}")
+  string(REGEX REPLACE "struct PosixDisk.*\n}  // namespace" "}  // namespace" text "${text}")
   string(REGEX REPLACE "#include <[a-z]+[.]h>" "" text "${text}")
   write_if_different(${directory}/${version}/${stem}.h "${text}")
   set(rules_${version}_${stem} ${rules} PARENT_SCOPE)
@@ -66,8 +89,8 @@ function(include_switchable_plain_raft target)
       cluster storage compaction clients availability store security performance testing)
     set(text "#pragma once\n")
     set(names "")
-    foreach(stem raft text encoding store permissions sessions timers watches disk wal storage
-        replica checker simulator fuzzer shrink)
+    foreach(stem raft text encoding store permissions sessions timers watches files disk wal
+        storage replica checker simulator fuzzer shrink)
       cmake_path(SET source NORMALIZE
         ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../plain/${version}/${stem}.h)
       if(NOT EXISTS ${source})

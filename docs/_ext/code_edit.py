@@ -7,11 +7,12 @@ declaration follows the one above it in the listing, unless a gap between them n
 import re
 from dataclasses import dataclass
 
-from plain_declarations import PREAMBLE, Declaration, Key, SourceFile, keyed
+from plain_declarations import POSTAMBLE, PREAMBLE, Declaration, Key, SourceFile, keyed
 
 SAME, ADDED, REMOVED = " ", "+", "-"
 GAP = "// ..."
-GAP_LINE = re.compile(r" *// \.\.\.(?: add (?P<side>after|before) (?P<name>.+):)?")
+AT_THE_END = " add at the end of the file:"
+GAP_LINE = re.compile(rf" *// \.\.\.(?: add (?P<side>after|before) (?P<name>.+):|{AT_THE_END})?")
 
 
 @dataclass(frozen=True)
@@ -149,6 +150,8 @@ class Editor:
         named = [each for each in members.values() if gap and spoken_name(each) == gap["name"]]
         if new.name == PREAMBLE:
             self.replace(range(0), [*lines, ""])
+        elif new.name == POSTAMBLE:
+            self.file = SourceFile([*self.file.lines, "", *lines])
         elif not self.is_strict:
             self.insert_after(list(members.values())[-1], lines)
         elif gap and named and gap["side"] == "after":

@@ -32,7 +32,7 @@ def pieces() -> dict[str, dict[str, Any]]:
     found: dict[str, dict[str, Any]] = {}
     missing = targets()
     for version in plain_source.VERSIONS:
-        if version in plain_source.BRANCHES:  # the simulator has no such node
+        if version in ("final", "performance"):  # the simulator has no such node
             continue
         file = plain_source.read(plain_source.path_of(version))
         lines = file.lines

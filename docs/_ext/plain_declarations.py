@@ -7,8 +7,10 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from itertools import count
 
 PREAMBLE = "preamble"  # the name of a file's opening comment and includes
+POSTAMBLE = "postamble"  # the name of the includes at the end of a file
 NOT_CODE = re.compile(r"""//.*|/\*.*?\*/|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])'""")
 NO_DECLARATION = re.compile(r"$|#|}|(?:using )?namespace\b|(?:public|protected|private):")
 COMMENT = re.compile(r" *//(?! ----)")  # but not the heading of a section
@@ -100,17 +102,23 @@ class SourceFile:
 
     def _parse(self, start: int, stop: int, parent: Declaration | None) -> Iterator[Declaration]:
         while start < stop:
-            if NO_DECLARATION.match(self.code[start]):
+            if NO_DECLARATION.match(self.code[start]) and not self._is_include(start):
                 start += 1
                 continue
             declaration = self._declaration(start, parent)
             yield declaration
             start = declaration.span.stop
 
+    def _is_include(self, position: int) -> bool:
+        return position < len(self.code) and self.code[position].startswith("#include")
+
     def _declaration(self, start: int, parent: Declaration | None) -> Declaration:
         first = start
         while first > 0 and COMMENT.match(self.lines[first - 1]):
             first -= 1
+        if self._is_include(start):
+            end = next(i for i in count(start) if not self._is_include(i))
+            return Declaration(POSTAMBLE, range(first, end), start)
         end = _end_of(self.code, start)
         code = " ".join(self.code[start:end])
         while TEMPLATE_ARGUMENTS.search(code):  # std::function<void(int)> is not a function

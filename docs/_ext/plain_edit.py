@@ -5,8 +5,8 @@ import re
 from dataclasses import dataclass
 from itertools import accumulate, groupby, takewhile
 
-from code_edit import ADDED, GAP, REMOVED, SAME, Row, is_block, spoken_name, squeezed
-from plain_declarations import PREAMBLE, Declaration, Key, SourceFile, keyed
+from code_edit import ADDED, AT_THE_END, GAP, REMOVED, SAME, Row, is_block, spoken_name, squeezed
+from plain_declarations import POSTAMBLE, PREAMBLE, Declaration, Key, SourceFile, keyed
 
 BLANK = Row(SAME, "")
 
@@ -142,6 +142,8 @@ class Edit:
         """The gap, if any, between the siblings at `above` (-1 for none) and at `position`."""
         if siblings[position].name == PREAMBLE:
             return ""
+        if siblings[position].name == POSTAMBLE:  # it follows the end of the namespace
+            return GAP + AT_THE_END * is_new
         # A namespace opens after the preamble, so the first declaration does not touch it.
         is_first = position == 0 or siblings[position - 1].name == PREAMBLE
         if position == above + 1 and (siblings[position].parent or not is_first):

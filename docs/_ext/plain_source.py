@@ -18,8 +18,9 @@ from plain_declarations import Declaration, SourceFile
 PLAIN = Path(__file__).resolve().parents[2] / "code" / "plain"
 VERSIONS = ["election", "replication", "safety", "membership",
             "cluster", "storage", "compaction", "clients", "availability", "store", "security",
-            "performance"]
+            "final", "performance"]
 BRANCHES = {"performance": "availability"}  # these don't continue the version listed before them
+TYPED_IN = {"performance": "final"}  # the chapters whose version has another name than they have
 STANDALONE = ["paxos", "testing"]  # programs that continue no earlier version
 FORWARDING = re.compile(r'(?:(?://.*|#pragma once)?\n)*#include "(\.\./[\w/.]+)"\s*')
 

@@ -60,7 +60,8 @@ def excerpt(source: str, names: list[str], is_brief: bool = False,
 
 def version_of(page: Path) -> str | None:
     """The version of the program that the reader of this page types in."""
-    version = page.parent.name.partition("-")[2]
+    chapter = page.parent.name.partition("-")[2]
+    version = plain_source.TYPED_IN.get(chapter, chapter)
     is_known = version in plain_source.VERSIONS + plain_source.STANDALONE
     return version if is_known and page.name == "chapter.md" else None
 

@@ -2,8 +2,9 @@
 """Checks that the book shows all of the plain Raft: book_coverage.py ROOT
 
 Each version of the plain Raft belongs to one chapter. Its chapter.md must show every declaration
-that is new or changed in that version, and its program.md must show every file whole. For a file
-that has not changed, program.md may link to an earlier program.md that shows it instead.
+that is new or changed in that version, except in the files that a checkpoint copies. Its program.md
+must show every file whole. For a file that has not changed, program.md may link to an earlier
+program.md that shows it instead.
 """
 
 import re
@@ -14,13 +15,12 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "docs/_ext"))
 
 import plain_source  # noqa: E402
+import reader_files  # noqa: E402
 from github_markdown import directives_of  # noqa: E402
 from plain_declarations import PREAMBLE  # noqa: E402
 
 PLAIN = re.compile(r"^```\{plain\} (\S+)(.*)$", re.MULTILINE)
 PROGRAM_LINK = re.compile(r"\]\((\.\./[\w-]+/program\.md)")
-# These files have little to do with Raft, so their chapters may leave parts to program.md.
-OPTIONAL = ("cluster/text", "cluster/encoding", "cluster/network", "security/tls")
 
 
 def text_of(page: Path) -> str:
@@ -58,25 +58,28 @@ def not_shown(page: Path, source: str) -> list[str]:
             if name != PREAMBLE and not lines([name]) <= shown]
 
 
-def missing(root: Path, version: str) -> Iterator[str]:
+def missing(root: Path, text: Path, version: str) -> Iterator[str]:
     """A message for each file and declaration of a version that its chapter does not show."""
-    chapter = next(root.glob(f"chapters/[0-9][0-9]-{version}"))
-    text, program = chapter / "chapter.md", chapter / "program.md"
+    program = text.with_name("program.md")
+    given = reader_files.copied_files(text_of(text).splitlines())
+    if not plain_source.parent(version):
+        given += reader_files.starting_files(version)
     for source, path in plain_source.files(version).items():
         if not shows_whole(program, path):
             yield (f"{program.relative_to(root)} does not show the whole file; "
                    f"add <!-- plain {source} -->")
-        forwards = plain_source.resolved(path) != path
-        for name in [] if forwards or source in OPTIONAL else not_shown(text, source):
+        for name in [] if path.name in given else not_shown(text, source):
             yield (f"{text.relative_to(root)} does not show '{name}', which is new or "
                    f"changed; add <!-- plain {source} {name} -->")
 
 
 def main() -> int:
     messages: list[str] = []
-    for version in [*plain_source.VERSIONS, "testing"]:
+    root = Path(sys.argv[1])
+    for text in sorted(root.glob("chapters/*/chapter.md")):
         try:
-            messages += missing(Path(sys.argv[1]), version)
+            if version := reader_files.version_of(text):
+                messages += missing(root, text, version)
         except LookupError as problem:
             messages.append(str(problem))
     print("\n".join(messages) or "Every declaration of the plain Raft is shown.")

@@ -175,6 +175,15 @@ class Edits(Versions):
         self.assertEqual(reader.plain("clients/wal", ["append"], False, []).legend,
                          ", nothing to type")
 
+    def test_an_include_at_the_end_of_a_file_goes_after_the_namespace(self) -> None:
+        text = (self.root / "clients/wal.h").read_text(encoding="utf-8")
+        self.write("clients/wal.h", f'{text}\n// Last.\n#include "more.h"\n')
+        reader = self.reader()
+        _, lines = reader.plain("clients/wal", ["sync", "postamble"], False, []).stored()
+        ending = ["// Last.", '#include "more.h"']
+        self.assertEqual(lines[-3:], ["// ... add at the end of the file:", *ending])
+        self.assertEqual(reader.files["wal.h"].lines[-4:], ["}  // namespace plain", "", *ending])
+
     def test_an_edit_that_needs_a_guess_is_an_error(self) -> None:
         self.write("clients/f.h", "void f() {\n  a();\n  b();\n  a();\n  b();\n  a();\n}")
         file = plain_source.read(self.root / "clients/f.h")
@@ -193,7 +202,12 @@ class Coverage(Versions):
     def missing(self, version, chapter="", program=""):
         self.write(f"chapters/09-{version}/chapter.md", chapter)
         self.write(f"chapters/09-{version}/program.md", program)
-        return list(book_coverage.missing(self.root, version))
+        page = self.root / f"chapters/09-{version}/chapter.md"
+        return list(book_coverage.missing(self.root, page, version))
+
+    def test_a_copied_file_needs_no_listing(self):
+        copy = "$ cp ../../code/plain/clients/wal.h ."
+        self.assertEqual(self.missing("clients", copy, "```{plain} clients/wal"), [])
 
     def test_a_member_counts_as_shown_under_any_of_its_names(self):
         whole = "```{plain} clients/wal"

@@ -50,6 +50,9 @@ if(OPENSSL_FOUND) # only chapter 12's version needs it
   plain_test(security security_test.py -v)
   plain_test(kill_security kill_test.py
     --seed 5 --tls --server $<TARGET_FILE:plain-server-security>)
+  plain_program(plain-server-final final/server.cpp)
+  target_link_libraries(plain-server-final PRIVATE ssl crypto)
+  plain_test(kill_final kill_test.py --seed 6 --tls --server $<TARGET_FILE:plain-server-final>)
 endif()
 plain_test(kill_long kill_test.py --seed 3 --rounds 12)
 plain_test(checkpoints_checker checkpoints_checker_test.py)

@@ -17,6 +17,7 @@ from cluster import ROOT, Cluster
 from terminal import Terminal
 from typed_program import TypedProgram
 import plain_source  # typed_program has added docs/_ext to the path
+import reader_files
 from stored_blocks import Block, PageError, Prose, blocks, pieces
 
 CHAPTERS, WITH_CHECKPOINTS = range(2, 15), range(6, 14)
@@ -128,14 +129,15 @@ def check_without_checkpoints(page: Path, program: TypedProgram, compiles: bool)
 
 
 def check(page, options):
-    number, _, version = page.parent.name.partition("-")
-    program = TypedProgram(version)
+    number = page.parent.name.partition("-")[0]
+    program = TypedProgram(reader_files.version_of(page))
     if int(number) not in WITH_CHECKPOINTS:
         return check_without_checkpoints(page, program, compiles=options.only is None)
     with Cluster(program=None) as cluster:
         directory = cluster.directory / "my/database"
         directory.mkdir(parents=True)
-        (cluster.directory / "code").symlink_to(ROOT / "code")
+        for name in ("code", "learn"):
+            (cluster.directory / name).symlink_to(ROOT / name)
         if "cluster/ask" not in page.read_text(encoding="utf-8"):  # the chapter copies it itself
             (directory / "ask").symlink_to(plain_source.PLAIN / "cluster/ask")
         with Terminal(cluster, directory) as terminal:

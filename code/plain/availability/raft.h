@@ -330,11 +330,11 @@ struct Server {
   }
 
   void start_election(bool for_transfer = false) {
+    become_follower();  // forgets the leader and ends any pre-vote
     if (is_removed()) {
       reset_election_timer();
       return;
     }
-    become_follower();  // forgets the leader and ends any pre-vote
     role = Role::candidate;
     ++current_term;
     voted_for = id;
@@ -775,11 +775,12 @@ struct Server {
 
   bool configuration_committed() const { return configuration_index(last_index()) <= commit_index; }
 
-  // Also true for a server that has not been added yet. Until its removal is committed, a server
-  // may be the only one that can win an election.
+  // True if we have no right to start an election: we have been removed, or not added yet.
   bool is_removed() const {
     if (configuration().includes(id)) return false;
-    return configuration_committed() || !previous_configuration().includes(id);
+    // Until our removal is committed, we may be the only server that can win.
+    const bool is_leaving = previous_configuration().includes(id) && !configuration_committed();
+    return !is_leaving;
   }
 
   // Includes the servers that were removed last, so that they learn of their removal.

@@ -50,6 +50,20 @@ inline Entry read_entry(Reader& in) {
   return entry;
 }
 
+// Chapter 9 keeps this file format, but adds sessions, which our state machine would misread.
+inline bool uses_sessions(const Log& log) {
+  if (log.snapshot.starts_with(" id ")) return true;
+  bool opened = false;
+  for (const Entry& entry : log.entries) {
+    if (entry.command.starts_with("open session")) opened = true;
+    Reader in{entry.command};  // does it start with a session's tag, as in "3#7 add x 1"?
+    in.number("#");
+    in.number();
+    if (opened && in.ok) return true;
+  }
+  return false;
+}
+
 // ---- A pair of functions for each type of message
 
 inline std::string encode_vote_request(const RequestVote& request) {

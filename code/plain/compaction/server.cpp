@@ -5,6 +5,7 @@
 #include "network.h"
 #include "replica.h"
 #include "storage.h"
+#include "warnings.h"
 
 using namespace plain;
 
@@ -52,22 +53,6 @@ static Server make_raft(ServerId id) {
   return Server(id, cluster, seed, settings);
 }
 
-// We can't tell a new server from one that has lost its file, but the user can.
-static void warn_if_missing(const std::string& file) {
-  const bool exists = access(file.c_str(), F_OK) == 0;
-  if (!exists) warnx("found no %s, so starting empty; is this the right directory?", file.c_str());
-}
-
-// Warns once about each follower, for as long as its problem lasts.
-static void warn_about_lost_entries(const Server& raft) {
-  static std::set<ServerId> reported;
-  for (const ServerId follower : raft.lost_entries) {
-    if (reported.contains(follower)) continue;
-    warnx("S%u has lost entries that it acknowledged; restart it with its own data file", follower);
-  }
-  reported = raft.lost_entries;
-}
-
 int main(int argc, char** argv) {
   const ServerId id = read_argument(argc, argv);
   Replica replica{.raft = make_raft(id)};
@@ -84,7 +69,7 @@ int main(int argc, char** argv) {
   std::string printed;
   while (true) {
     turn(replica, network, storage);
-    warn_about_lost_entries(replica.raft);
+    warn_about_lost_entries(replica.raft.lost_entries);
     const std::string status = replica.status();
     if (status != printed) warnx("%s", status.c_str());
     printed = status;

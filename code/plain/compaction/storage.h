@@ -54,20 +54,6 @@ inline PersistentState read_state(Reader& in) {
   return state;
 }
 
-// Chapter 9 keeps this file format, but adds sessions, which our state machine would misread.
-inline bool uses_sessions(const Log& log) {
-  if (log.snapshot.starts_with(" id ")) return true;
-  bool opened = false;
-  for (const Entry& entry : log.entries) {
-    if (entry.command.starts_with("open session")) opened = true;
-    Reader in{entry.command};  // does it start with a session's tag, as in "3#7 add x 1"?
-    in.number("#");
-    in.number();
-    if (opened && in.ok) return true;
-  }
-  return false;
-}
-
 struct Storage {
   Disk* disk;
   std::string name;

@@ -243,12 +243,12 @@ struct Server {
   }
 
   void start_election() {
+    leader.reset();
     if (is_removed()) {
       reset_election_timer();
       return;
     }
     role = Role::candidate;
-    leader.reset();
     ++current_term;
     voted_for = id;
     votes = {id};
@@ -526,11 +526,12 @@ struct Server {
 
   bool configuration_committed() const { return configuration_index(last_index()) <= commit_index; }
 
-  // Also true for a server that has not been added yet. Until its removal is committed, a server
-  // may be the only one that can win an election.
+  // True if we have no right to start an election: we have been removed, or not added yet.
   bool is_removed() const {
     if (configuration().includes(id)) return false;
-    return configuration_committed() || !previous_configuration().includes(id);
+    // Until our removal is committed, we may be the only server that can win.
+    const bool is_leaving = previous_configuration().includes(id) && !configuration_committed();
+    return !is_leaving;
   }
 
   // Includes the servers that were removed last, so that they learn of their removal.

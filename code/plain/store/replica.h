@@ -8,16 +8,9 @@
 
 namespace plain {
 
-// Returns an error message if the line can't be a request.
-inline std::optional<std::string> check_line(const std::string& line) {
-  for (const char c : line) {
-    const bool is_control = static_cast<unsigned char>(c) < ' ';
-    if (is_control) return "error: the line has a control character";
-  }
-  const bool blank = line.find_first_not_of(' ') == std::string::npos;
-  if (blank || line.size() > 4096) return "error: send 1 to 4096 bytes";
-  return std::nullopt;
-}
+// Defined in checks.h. Each returns an error message if the input is bad.
+inline std::optional<std::string> check_line(const std::string& line);
+inline std::optional<std::string> check_command(std::string_view command);
 
 // For example, "if x 7 del y" without its conditions is "del y".
 inline std::string_view without_conditions(std::string_view command) {
@@ -27,31 +20,6 @@ inline std::string_view without_conditions(std::string_view command) {
     in.word();  // skips the revision
   }
   return in.rest;
-}
-
-// Returns an error message for a mistake that the store would accept, or would not explain. We
-// check before proposing, because a command that is already in a log must keep its meaning.
-inline std::optional<std::string> check_command(std::string_view command) {
-  command = without_conditions(command);
-  if (contains(command, "+=") || contains(command, "-=")) {
-    return "error: there is no += or -=; use add x 1 or add x -1";
-  }
-
-  const bool is_book = command.starts_with("book ");
-  const bool is_cas = command.starts_with("cas ");
-  const std::size_t word_count = split(command).size();
-  if ((is_book && word_count > 3) || (is_cas && word_count > 4)) {
-    return "error: each key and each value must be one word, as in book 7B Ada_Lovelace";
-  }
-
-  // We still accept "cas lock me nothing", with which older clients release a lock. It doesn't
-  // delete the key, so a lock that was taken with "if lock 0" must be released with del.
-  const bool puts_nothing = command.ends_with("=nothing");
-  const bool books_nothing = is_book && command.ends_with(" nothing");
-  if (puts_nothing || books_nothing) {
-    return "error: the value nothing stands for a missing key; use del, or another value";
-  }
-  return std::nullopt;
 }
 
 // A `voters` request that waits for the new voters to catch up.
@@ -108,32 +76,9 @@ struct Replica {
     }
   }
 
-  // Raft trusts its peers. These checks only keep a bad message from crashing the server.
-  bool is_valid(const Message& message) const {
-    if (message.to != raft.id || message.from == raft.id) return false;
-    if (message.term < raft.current_term) return true;  // Raft will reject or ignore it
-    if (const auto* reply = std::get_if<AppendEntriesReply>(&message.body)) {
-      return reply->match_index <= raft.last_index();
-    }
-    if (const auto* request = std::get_if<AppendEntries>(&message.body)) {
-      return !conflicts_with_committed(*request);
-    }
-    if (const auto* snapshot = std::get_if<InstallSnapshot>(&message.body)) {
-      return snapshot->last_entry.configuration.has_value();
-    }
-    return true;
-  }
-
-  bool conflicts_with_committed(const AppendEntries& request) const {
-    Index index = request.prev_log_index;
-    for (const Entry& entry : request.entries) {
-      ++index;
-      if (index > raft.commit_index) break;
-      if (index <= raft.log.start) continue;  // our snapshot has replaced this entry
-      if (raft.log[index].term != entry.term) return true;
-    }
-    return false;
-  }
+  // Defined in checks.h. Raft trusts its peers, so these only keep a bad message from crashing us.
+  bool is_valid(const Message& message) const;
+  bool conflicts_with_committed(const AppendEntries& request) const;
 
   // ---- Requests from clients
 
@@ -193,32 +138,11 @@ struct Replica {
     }
   }
 
-  void change_voters(ClientId client, Reader& in) {
-    std::set<ServerId> voters;
-    while (in.more()) voters.insert(read_id(in));
-    if (!in.ok || voters.empty()) {
-      respond(client, "error: expected IDs from 1 to 99, as in voters 1 2 4");
-    } else if (raft.role != Role::leader || raft.is_transferring()) {
-      redirect(client);
-    } else {
-      start_change(client, voters);
-    }
-  }
-
-  // The leader may still give up the change, so respond_to_changes sends the response later.
-  void start_change(ClientId client, const std::set<ServerId>& voters) {
-    // A client whose first attempt timed out joins the change that is already pending.
-    const bool is_retry = is_pending(voters);
-    if (is_retry || raft.change_voters(voters) == ChangeResult::started) {
-      voters_requests.push_back({.client = client, .voters = voters});
-    } else {
-      respond(client, "rejected: not ready for a change, try again");
-    }
-  }
-
-  bool is_pending(const std::set<ServerId>& voters) const {
-    return raft.pending_change && raft.pending_change->voters == voters;
-  }
+  // Defined in voters.h. The response to a `voters` request waits until the change has started.
+  void change_voters(ClientId client, Reader& in);
+  void start_change(ClientId client, const std::set<ServerId>& voters);
+  bool is_pending(const std::set<ServerId>& voters) const;
+  void respond_to_changes();
 
   void watch(ClientId client, Reader& in) {
     const std::string prefix(in.word());
@@ -271,22 +195,6 @@ struct Replica {
       respond(request.client, store.get(key));
       reads.erase(round);
     }
-  }
-
-  void respond_to_changes() {
-    std::vector<VotersRequest> still_pending;
-    for (const VotersRequest& request : voters_requests) {
-      if (is_pending(request.voters)) {
-        still_pending.push_back(request);
-      } else if (raft.configuration().voters == request.voters) {
-        respond(request.client, "started");
-      } else if (raft.role != Role::leader) {
-        respond(request.client, "unknown: leadership lost");
-      } else {
-        respond(request.client, "error: the new voters did not catch up; are they all running?");
-      }
-    }
-    voters_requests = still_pending;
   }
 
   // The next leader may commit our entries or overwrite them, and we may never learn which.
@@ -351,3 +259,7 @@ struct Replica {
 };
 
 }  // namespace plain
+
+// These definitions need the whole Replica, so they come last.
+#include "checks.h"
+#include "voters.h"

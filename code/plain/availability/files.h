@@ -1,0 +1,2 @@
+// This chapter does not change files.h.
+#include "../cluster/files.h"

@@ -1,0 +1,2 @@
+// This chapter does not change disk.h.
+#include "../cluster/disk.h"

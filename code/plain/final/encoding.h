@@ -1,0 +1,2 @@
+// This chapter does not change encoding.h.
+#include "../performance/encoding.h"

@@ -1,0 +1,2 @@
+// This chapter does not change network.h.
+#include "../security/network.h"

@@ -1,0 +1,2 @@
+// This chapter does not change permissions.h.
+#include "../security/permissions.h"

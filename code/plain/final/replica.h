@@ -1,0 +1,294 @@
+#pragma once
+// Raft, the state machine, and the clients that wait for results. No clock, socket or file.
+
+#include "encoding.h"
+#include "sessions.h"
+#include "timers.h"
+#include "watches.h"
+
+namespace plain {
+
+// Defined in checks.h. Each returns an error message if the input is bad.
+inline std::optional<std::string> check_line(const std::string& line);
+inline std::optional<std::string> check_command(std::string_view command);
+
+// For example, "if x 7 del y" without its conditions is "del y".
+inline std::string_view without_conditions(std::string_view command) {
+  Reader in{command};
+  while (in.accept("if")) {
+    in.word();  // skips the key
+    in.word();  // skips the revision
+  }
+  return in.rest;
+}
+
+// A `voters` request that waits for the new voters to catch up.
+struct VotersRequest {
+  ClientId client;
+  std::set<ServerId> voters;
+};
+
+struct Read {
+  ClientId client;
+  std::string user;
+  std::string key;
+};
+
+// These requests control the cluster, and never reach the state machine.
+inline bool is_administrative(Reader in) { return in.accept("voters") || in.accept("transfer"); }
+
+// A response is a result, or starts with "error:" (the request is wrong), "rejected:" (it had no
+// effect, so it is safe to send again) or "unknown:" (it may or may not take effect).
+struct Replica {
+  Server raft;
+  Store store = {};
+  Sessions sessions = {};
+  Index snapshot_interval = 1000;  // in entries
+
+  // For each entry that we proposed: the client that waits for its result, and the entry's term.
+  std::map<Index, std::pair<ClientId, Term>> waiting = {};
+
+  // The reads that wait for their rounds.
+  std::map<Round, Read> reads = {};
+
+  std::vector<Line> responses = {};  // for the driver to send
+  Watches watches = {};
+  LeaseTimers timers = {};
+  std::vector<VotersRequest> voters_requests = {};
+  std::string caller = {};  // the authenticated sender of the line that we are handling
+
+  // The driver calls this once for each millisecond.
+  void tick() {
+    raft.tick();
+    watches.tick(store, responses);
+    timers.tick(store, raft);
+  }
+
+  // The driver passes the name in the certificate of the line's sender.
+  void handle_line_from(const std::string& name, const Line& line) {
+    if (name.empty()) return;  // the connection has just been evicted
+    caller = name;
+    handle_line(line.client, line.text);
+    caller.clear();
+  }
+
+  void handle_line(ClientId client, const std::string& line) {
+    if (line.starts_with("raft ")) {
+      handle_message(client, line);
+    } else if (const auto error = check_line(line)) {
+      respond(client, *error);
+    } else {
+      const std::string request = join(split(line));  // drops stray spaces
+      handle_request(client, request);
+    }
+  }
+
+  // ---- Messages from other servers
+
+  void handle_message(ClientId sender, const std::string& line) {
+    // We check the name first, so that only a server can make us decode a message.
+    Reader in{line};
+    in.word();  // skips "raft"
+    const ServerId from = read_id(in);
+    if (!in.ok || caller != "S" + std::to_string(from)) {
+      respond(sender, "error: the message's sender is not the name in your certificate");
+      return;
+    }
+    const std::optional<Message> message = decode(line);
+    if (message && is_valid(*message)) {
+      raft.receive(*message);
+    } else {
+      respond(sender, "error: invalid Raft message");
+    }
+  }
+
+  // Defined in checks.h. Raft trusts its peers, so these only keep a bad message from crashing us.
+  bool is_valid(const Message& message) const;
+  bool conflicts_with_committed(const AppendEntries& request) const;
+
+  // ---- Requests from clients
+
+  void handle_request(ClientId client, const std::string& request) {
+    Reader in{request};
+    read_tag(in);  // only skips the tag; Sessions reads it when the command is applied
+    if (in.accept("status")) {
+      respond(client, status());
+    } else if (is_administrative(in) && caller != "root") {
+      respond(client, permission_denied);
+    } else if (in.accept("get")) {
+      read(client, in);
+    } else if (in.accept("transfer")) {
+      transfer(client, in);
+    } else if (in.accept("voters")) {
+      change_voters(client, in);
+    } else if (in.accept("watch")) {
+      watch(client, in);
+    } else if (in.accept("list")) {
+      list(client, in);
+    } else if (without_conditions(in.rest).starts_with("list ")) {
+      propose(client, std::string(in.rest));  // without its tag, like any other list
+    } else if (const auto error = check_command(in.rest)) {
+      respond(client, *error);
+    } else {
+      propose(client, request);
+    }
+  }
+
+  void propose(ClientId client, const std::string& command) {
+    const std::optional<Index> index = raft.propose(with_user(caller, command));
+    if (index) {
+      waiting[*index] = {client, raft.current_term};
+    } else {
+      redirect(client);
+    }
+  }
+
+  void read(ClientId client, Reader& in) {
+    const std::string key(in.word());
+    if (!in.is_complete()) {
+      respond(client, "error: expected one key, as in get x");
+    } else if (raft.role != Role::leader) {
+      redirect(client);
+    } else {
+      const Round round = raft.start_read();
+      reads[round] = Read{.client = client, .user = caller, .key = key};
+    }
+  }
+
+  void transfer(ClientId client, Reader& in) {
+    const ServerId target = read_id(in);
+    if (raft.role != Role::leader) {
+      redirect(client);
+    } else if (in.is_complete() && raft.transfer_leadership(target)) {
+      respond(client, "started");
+    } else {
+      respond(client, "error: expected another voter's ID, as in transfer 2");
+    }
+  }
+
+  // Defined in voters.h. The response to a `voters` request waits until the change has started.
+  void change_voters(ClientId client, Reader& in);
+  void start_change(ClientId client, const std::set<ServerId>& voters);
+  bool is_pending(const std::set<ServerId>& voters) const;
+  void respond_to_changes();
+
+  void watch(ClientId client, Reader& in) {
+    const std::string prefix(in.word());
+    const Revision after = in.number();
+    if (!in.is_complete()) {
+      respond(client, "error: expected watch PREFIX REVISION");
+    } else if (!raft.leader) {
+      redirect(client);
+    } else {
+      const Watch request{.client = client, .prefix = prefix, .after = after, .user = caller};
+      watches.waiting.push_back(request);
+    }
+  }
+
+  // Proposes the command without its tag, or the session would keep a copy of the whole listing.
+  void list(ClientId client, Reader& in) {
+    const std::string prefix(in.rest);
+    propose(client, "list " + prefix);
+  }
+
+  // ---- Applying committed entries
+
+  // Call this after the persistent state is saved.
+  void apply() {
+    if (raft.last_applied < raft.log.start) restore_snapshot();
+    while (const std::optional<Entry> entry = raft.next_to_apply()) {
+      const std::string result = sessions.apply(store, entry->command, raft.last_applied);
+      respond_to_entry(raft.last_applied, entry->term, result);
+    }
+    if (raft.last_applied - raft.log.start >= snapshot_interval) take_snapshot();
+    respond_to_reads();
+    respond_to_changes();
+    if (raft.role != Role::leader) abandon_requests();
+  }
+
+  // Sends the result of an applied entry to the client that waits for its index, if there is one.
+  void respond_to_entry(Index index, Term term, std::string result) {
+    if (!waiting.contains(index)) return;
+    const auto [client, proposed_term] = waiting.at(index);
+    waiting.erase(index);
+    if (term != proposed_term) result = "rejected: the leader changed";  // rule: check-entry-term
+    respond(client, result);
+  }
+
+  // Call this after applying every committed entry. The oldest read is first.
+  void respond_to_reads() {
+    while (!reads.empty()) {
+      const auto [round, request] = *reads.begin();
+      if (!raft.can_read(round)) return;
+      const bool allowed = may_access(store, request.user, request.key);
+      respond(request.client, allowed ? store.get(request.key) : permission_denied);
+      reads.erase(round);
+    }
+  }
+
+  // The next leader may commit our entries or overwrite them, and we may never learn which.
+  void abandon_requests() {
+    for (const auto& [index, request] : waiting) {
+      const auto [client, term] = request;
+      respond(client, "unknown: leadership lost");
+    }
+    waiting.clear();
+
+    // A read has no effect, so the client can safely send it again.
+    for (const auto& [round, request] : reads) redirect(request.client);
+    reads.clear();
+  }
+
+  // ---- Snapshots
+
+  void take_snapshot() { raft.compact(sessions.snapshot() + store.snapshot()); }
+
+  // After a restart, or after Raft has installed the leader's snapshot.
+  void restore_snapshot() {
+    Reader in{raft.log.snapshot};
+    sessions.restore(in);
+    store.restore(in);
+    raft.last_applied = raft.log.start;
+  }
+
+  // ---- Responses
+
+  void respond(ClientId client, const std::string& text) {
+    responses.push_back({.client = client, .text = text});
+  }
+
+  void redirect(ClientId client) {
+    if (raft.leader && !raft.is_transferring()) {
+      respond(client, "rejected: the leader is S" + std::to_string(*raft.leader));
+    } else {
+      respond(client, "rejected: no leader yet");
+    }
+  }
+
+  // For example, "S2 follows S1 in term 5, voters { 1 2 3 }".
+  std::string status() const {
+    std::string text = "S" + std::to_string(raft.id) + " " + describe_role();
+    text += " in term " + std::to_string(raft.current_term);
+    text += ", voters" + encode(raft.configuration().voters);
+    if (is_changing()) text += ", changing";
+    return text;
+  }
+
+  std::string describe_role() const {
+    if (raft.role == Role::leader) return "is the leader";
+    if (raft.leader) return "follows S" + std::to_string(*raft.leader);
+    return "has no leader";
+  }
+
+  bool is_changing() const {
+    if (raft.pending_change) return true;
+    if (!raft.leader) return false;  // without a leader, our commit index may be far behind
+    return !raft.configuration_committed();
+  }
+};
+
+}  // namespace plain
+
+// These definitions need the whole Replica, so they come last.
+#include "checks.h"
+#include "voters.h"

@@ -1,0 +1,2 @@
+// This chapter does not change sessions.h.
+#include "../security/sessions.h"

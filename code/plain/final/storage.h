@@ -1,0 +1,2 @@
+// This chapter does not change storage.h.
+#include "../performance/storage.h"

@@ -1,0 +1,2 @@
+// This chapter does not change store.h.
+#include "../store/store.h"

@@ -1,0 +1,2 @@
+// This chapter does not change text.h.
+#include "../cluster/text.h"

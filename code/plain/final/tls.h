@@ -1,0 +1,2 @@
+// This chapter does not change tls.h.
+#include "../security/tls.h"

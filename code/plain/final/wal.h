@@ -1,0 +1,2 @@
+// This chapter does not change wal.h.
+#include "../storage/wal.h"

@@ -1,0 +1,2 @@
+// This chapter does not change watches.h.
+#include "../security/watches.h"

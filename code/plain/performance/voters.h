@@ -1,0 +1,2 @@
+// This chapter does not change voters.h.
+#include "../availability/voters.h"

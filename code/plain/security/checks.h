@@ -1,0 +1,2 @@
+// This chapter does not change checks.h.
+#include "../store/checks.h"

@@ -1,0 +1,2 @@
+// This chapter does not change warnings.h.
+#include "../cluster/warnings.h"
