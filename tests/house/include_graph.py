@@ -69,7 +69,7 @@ SIMULATOR = {"linearizability", "simulation", "scenario", "bugs", "plain_host", 
 STANDARD_ONLY = ORDER[: ORDER.index("net")]
 TOUCHES_THE_SYSTEM = {"code/storage/file_disk.cpp", "code/storage/file_disk_system.cpp",
                       "code/plain/cluster/files.h", "code/plain/cluster/network.h",
-                      "code/plain/cluster/warnings.h",
+                      "code/plain/cluster/warnings.h", "code/plain/clients/terminal.h",
                       "code/plain/security/network.h", "code/plain/security/tls.h"}
 SYSTEM = re.compile(r'^\s*#\s*include\s*<([^>]+)>', re.MULTILINE)
 INCLUDE = re.compile(r'^\s*#\s*include\s*"([^"]+)"', re.MULTILINE)

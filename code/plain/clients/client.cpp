@@ -3,43 +3,10 @@
 //
 //     g++ -std=c++20 code/plain/clients/client.cpp -o client
 
-#include <iostream>
-
-#include "network.h"
+#include "call.h"
+#include "terminal.h"
 
 using namespace plain;
-
-// Returns nothing if the connection ends or times out before the newline.
-static std::optional<std::string> read_line(int connection) {
-  std::string line;
-  while (true) {
-    char byte = 0;
-    const ssize_t count = read(connection, &byte, 1);
-    if (count != 1) return std::nullopt;
-    if (byte == '\n') return line;
-    line += byte;
-  }
-}
-
-// One attempt. It has its own connection, so a late response can't be mistaken for the next one.
-static std::string call(std::size_t server, const std::string& line) {
-  const Address address(server);
-  const int connection = socket(AF_INET, SOCK_STREAM, 0);
-  if (connection < 0) return "unknown: cannot create a socket";
-
-  const timeval timeout{.tv_sec = 1, .tv_usec = 0};
-  setsockopt(connection, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout);
-  setsockopt(connection, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout);
-
-  std::optional<std::string> response;
-  const int result = connect(connection, address.get(), sizeof address.ip);
-  if (result == 0) {
-    send(connection, line.data(), line.size(), MSG_NOSIGNAL);
-    response = read_line(connection);
-  }
-  close(connection);
-  return response.value_or("unknown: no response");
-}
 
 static bool needs_retry(const std::string& response) {
   return response.starts_with("rejected: ") || response.starts_with("unknown: ");
@@ -79,13 +46,6 @@ static std::string open_session() {
   return std::string(in.word());
 }
 
-// Servers whose files were deleted give out our session's ID again. If both clients counted from 1,
-// our command could pass for a duplicate of theirs. Counting from the current time prevents that.
-static std::size_t microseconds_since_1970() {
-  const auto elapsed = std::chrono::system_clock::now().time_since_epoch();
-  return static_cast<std::size_t>(elapsed / std::chrono::microseconds(1));
-}
-
 struct Client {
   std::string session;
   std::size_t sequence = microseconds_since_1970();  // of the last command
@@ -94,39 +54,17 @@ struct Client {
   void run(const std::string& command) {
     ++sequence;
     const std::string tag = session + "#" + std::to_string(sequence);
-    const std::size_t room = 4096 - tag.size() - 1;
-    if (command.size() > room) warnx("the session's tag leaves %zu bytes for a command", room);
+    warn_if_too_long(tag, command);
     const std::string response = call_leader(tag + " " + command);
-    if (response == "error: a later command was applied") {
-      errx(1, "another client has our session (was the data deleted?); restart this client");
-    }
-    std::cout << response << "\n" << std::flush;
-    if (!std::cout) err(1, "cannot print the response, so stopping");
+    exit_if_session_is_shared(response);
+    print_response(response);
     if (response.starts_with("error: ") || response.starts_with("expired: ")) failed = true;
   }
 
   void run_input() {
-    const std::string byte_order_mark = "\xEF\xBB\xBF";  // some editors start a file with it
-    std::string line;
-    while (std::getline(std::cin, line)) {
-      if (line.starts_with(byte_order_mark)) line.erase(0, byte_order_mark.size());
-      const bool blank = line.find_first_not_of(" \t\r") == std::string::npos;
-      if (!blank) run(line);
-    }
+    while (const std::optional<std::string> command = read_command()) run(*command);
   }
 };
-
-// The command in the arguments. It is empty if there are none.
-static std::string read_arguments(int argc, char** argv) {
-  if (argc == 1) return "";
-  std::string command = argv[1];
-  for (int i = 2; i < argc; ++i) command += " " + std::string(argv[i]);
-  const bool one_line = command.find('\n') == std::string::npos;
-  if (command.empty() || command.starts_with('-') || !one_line) {
-    errx(2, "expected one command, as in ./client get x, or no arguments to read standard input");
-  }
-  return command;
-}
 
 int main(int argc, char** argv) {
   const std::string command = read_arguments(argc, argv);

@@ -1,0 +1,2 @@
+// This chapter does not change terminal.h.
+#include "../clients/terminal.h"

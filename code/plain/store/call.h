@@ -1,0 +1,2 @@
+// This chapter does not change call.h.
+#include "../clients/call.h"
