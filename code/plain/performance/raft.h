@@ -442,17 +442,22 @@ struct Server {
         .prev_log_index = prev, .prev_log_term = log[prev].term, .leader_commit = commit_index};
     for (Index i = prev + 1; i <= last; ++i) request.entries.push_back(log[i]);
     send(follower, request);
-    if (is_pipelining(follower)) {
-      next_index[follower] = last + 1;
-    } else if (settings.pipelining) {
-      probing.insert(follower);
+
+    if (!settings.pipelining) return;
+    if (needs_probe(follower)) {
+      probing.insert(follower);  // this request is the probe, so we wait for its reply
+    } else {
+      next_index[follower] = last + 1;  // we assume that this request arrives
     }
   }
 
-  // We pipeline once the follower has accepted a request, and until it rejects one.
-  bool is_pipelining(ServerId follower) {
-    return settings.pipelining && match_index[follower] > 0 && !probing.contains(follower);
+  // True while we don't know where the follower's log matches ours.
+  bool needs_probe(ServerId follower) {
+    const bool has_acknowledged = match_index[follower] > 0;
+    return !has_acknowledged || probing.contains(follower);
   }
+
+  bool is_pipelining(ServerId follower) { return settings.pipelining && !needs_probe(follower); }
 
   void handle_append_entries_reply(ServerId follower, const AppendEntriesReply& reply) {
     if (role != Role::leader || !peers().contains(follower)) return;
@@ -486,16 +491,19 @@ struct Server {
     // The follower rejects every request that was already in flight when we sent the snapshot.
     if (snapshot_sent.contains(follower)) return;
 
-    if (is_pipelining(follower)) {
-      // A request was lost, so the follower rejects all that we sent after it. We resend only once,
-      // because the other rejections find that the next index is already at its lowest.
-      next_index[follower] = match + 1;
-      probing.insert(follower);
-    } else {
-      // Going back one entry at a time would be too slow for a new server's empty log.
-      const Index end_of_its_log = std::max(reply.last_log_index, match) + 1;
-      next_index[follower] = std::min(next_index[follower] - 1, end_of_its_log);
-    }
+    if (is_pipelining(follower)) return start_probing(follower);
+
+    // Going back one entry at a time would be too slow for a new server's empty log.
+    const Index end_of_its_log = std::max(reply.last_log_index, match) + 1;
+    next_index[follower] = std::min(next_index[follower] - 1, end_of_its_log);
+    send_append_entries(follower);
+  }
+
+  // A pipelined request was lost, so the follower rejects all that we sent after it. We resend only
+  // once, because the other rejections find that the next index is already at its lowest.
+  void start_probing(ServerId follower) {
+    probing.insert(follower);
+    next_index[follower] = match_index[follower] + 1;
     send_append_entries(follower);
   }
 
