@@ -45,7 +45,8 @@ class TypedProgram:
     def copy_files(self, checkpoint: Block) -> None:
         """A checkpoint may copy whole files of the finished program, which need no typing."""
         for name in reader_files.copied_files(checkpoint.code()):
-            self.files[name] = self.final[name]
+            if name in self.final:  # a driver for experiments is not part of the program
+                self.files[name] = self.final[name]
 
     def text(self, name: str) -> str:
         return "\n".join([*self.files[name].lines, ""])

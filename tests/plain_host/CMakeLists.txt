@@ -23,3 +23,6 @@ foreach(version election replication safety membership paxos testing)
   add_executable(plain-${version} EXCLUDE_FROM_ALL
     ${PROJECT_SOURCE_DIR}/code/plain/${version}/main.cpp)
 endforeach()
+add_executable(plain-experiments EXCLUDE_FROM_ALL
+  ${PROJECT_SOURCE_DIR}/chapters/05-membership/experiments.cpp)
+target_include_directories(plain-experiments PRIVATE ${PROJECT_SOURCE_DIR}/code/plain/membership)
