@@ -1,5 +1,6 @@
 test_program(plain-tests raft-simulation plain_raft_test.cpp plain_database_test.cpp
-  plain_faults_test.cpp plain_files_test.cpp plain_performance_test.cpp plain_rules_test.cpp)
+  plain_faults_test.cpp plain_files_test.cpp plain_performance_test.cpp plain_rules_test.cpp
+  joining_server_test.cpp)
 target_link_libraries(plain-tests PRIVATE own-raft-levels)
 optimise(-O1 plain-tests)
 include(pipelined.cmake)
