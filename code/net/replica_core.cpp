@@ -80,7 +80,9 @@ const Configuration& ReplicaCore::Impl::committed_configuration() const {
 ReplicaId ReplicaCore::Impl::leader() const {
   const auto known = node().known_leader();
   if (!known) return 0;
-  return *known == slot() ? self() : leader_;
+  if (*known == slot()) return self();
+  // A joining or removed replica starts no election, so Raft never makes it forget a dead leader.
+  return node().silence > timing().election_timeout_max ? 0 : leader_;
 }
 
 RequestId ReplicaCore::Impl::accept(Request request,

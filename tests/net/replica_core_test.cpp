@@ -290,6 +290,20 @@ TEST(ReplicaCore, follows_a_leader_whose_slot_it_gave_to_another_in_an_uncommitt
   EXPECT_FALSE(members_at(old).contains(68));
 }
 
+TEST(ReplicaCore, forgets_a_dead_leader_while_it_joins) {
+  Cluster cluster;
+  const ReplicaId leader = cluster.leader();
+  cluster.start(4);
+  const ReplicaCore& joining = *cluster.processes.at(4).core;
+  cluster.submit(leader, add(4));
+  for (int i = 0; i < 100 && !joining.status().leader; ++i) cluster.run(1);
+  ASSERT_EQ(joining.status().leader, leader);
+  cluster.crash(leader);
+  cluster.run(25);  // longer than any election timeout
+  ASSERT_FALSE(joining.status().members.contains(4));
+  EXPECT_EQ(joining.status().leader, std::nullopt);
+}
+
 TEST(ReplicaCore, removes_the_leader) {
   for (const ReplicaId offset : {0U, 1U}) {
     Cluster cluster;
