@@ -7,6 +7,14 @@ namespace plain {
 
 inline SSL_CTX* tls_context = nullptr;  // main sets it
 
+// The variable RAFT_USER chooses the certificate.
+inline std::string user_name() {
+  const char* setting = std::getenv("RAFT_USER");
+  std::string name = setting != nullptr ? setting : "root";
+  if (!is_name(name)) errx(2, "RAFT_USER must be a name of letters, digits and _");
+  return name;
+}
+
 // Returns nothing if the connection ends or times out before the newline.
 inline std::optional<std::string> read_line(Tls& tls) {
   std::string line;
@@ -49,6 +57,16 @@ inline std::string call(std::size_t server, const std::string& line) {
   if (result == 0) response = call_with_tls(connection, server, line);
   close(connection);
   return response.value_or("unknown: no response");
+}
+
+// Like ./ask, "S2 status" sends the rest of the line to S2 alone. Returns the response, or nothing
+// if the command doesn't start with a server.
+inline std::optional<std::string> call_named_server(const std::string& command) {
+  if (!command.starts_with('S')) return std::nullopt;
+  Reader in{std::string_view(command).substr(1)};
+  const std::size_t server = in.number();
+  if (!in.more() || server < 1 || server > 99) return std::nullopt;
+  return call(server, std::string(in.rest) + "\n");
 }
 
 }  // namespace plain

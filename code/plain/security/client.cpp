@@ -8,14 +8,6 @@
 
 using namespace plain;
 
-// The variable RAFT_USER chooses the certificate.
-static std::string user_name() {
-  const char* setting = std::getenv("RAFT_USER");
-  std::string name = setting != nullptr ? setting : "root";
-  if (!is_name(name)) errx(2, "RAFT_USER must be a name of letters, digits and _");
-  return name;
-}
-
 static bool needs_retry(const std::string& response) {
   return response.starts_with("rejected: ") || response.starts_with("unknown: ");
 }
@@ -74,23 +66,12 @@ struct Client {
   }
 };
 
-// Like ./ask, "S2 status" sends the rest of the line to S2 alone. Returns the response, or nothing
-// if the command doesn't start with a server.
-static std::optional<std::string> call_named_server(const std::string& command) {
-  if (!command.starts_with('S')) return std::nullopt;
-  Reader in{std::string_view(command).substr(1)};
-  const std::size_t server = in.number();
-  if (!in.more() || server < 1 || server > 99) return std::nullopt;
-  return call(server, std::string(in.rest) + "\n");
-}
-
 int main(int argc, char** argv) {
   const std::string command = read_arguments(argc, argv);
   std::signal(SIGPIPE, SIG_IGN);  // or writing to a closed connection would kill us
   tls_context = make_tls_context(user_name());
   if (const std::optional<std::string> response = call_named_server(command)) {
-    std::cout << *response << "\n" << std::flush;
-    if (!std::cout) err(1, "cannot print the response");
+    print_response(*response);
     const bool failed = response->starts_with("error: ") || needs_retry(*response);
     return failed ? 1 : 0;
   }

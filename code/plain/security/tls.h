@@ -151,19 +151,21 @@ struct Tls {
     }
   }
 
-  // OpenSSL decrypts a whole record of up to 16 KiB. We ask for another only if it would fit,
-  // because poll() can't see bytes that are left in OpenSSL's buffer.
+  // Reads the records that have arrived. A record is TLS's unit of encryption, of up to 16 KiB.
   ssize_t read(char* buffer, std::size_t size) {
     if (!handshake()) return -1;
     std::size_t total = 0;
-    while (total == 0 || size - total >= SSL3_RT_MAX_PLAIN_LENGTH) {
+    while (true) {
       std::size_t count = 0;
       ERR_clear_error();
       const int result = SSL_read_ex(ssl.get(), buffer + total, size - total, &count);
       if (result != 1) return finish(total, result);
       total += count;
+
+      // If we took only part of a record, OpenSSL would keep the rest where poll() can't see it.
+      const bool next_record_fits = size - total >= SSL3_RT_MAX_PLAIN_LENGTH;
+      if (!next_record_fits) return static_cast<ssize_t>(total);
     }
-    return static_cast<ssize_t>(total);
   }
 
   ssize_t write(const char* bytes, std::size_t size) {
@@ -179,27 +181,35 @@ struct Tls {
     return static_cast<ssize_t>(total);
   }
 
-  // The result of a read or write that stopped after `total` bytes.
+  // What read or write returns if OpenSSL's call fails with `result`, after `total` bytes.
   ssize_t finish(std::size_t total, int result) {
-    const bool is_end_of_input = handle_error(result) == SSL_ERROR_ZERO_RETURN;
-    if (total > 0 || is_end_of_input) return static_cast<ssize_t>(total);
-    return -1;
+    const int error = handle_error(result);
+    if (total > 0) return static_cast<ssize_t>(total);  // a lasting error shows in the next call
+    if (error == SSL_ERROR_ZERO_RETURN) return 0;       // the end of the input
+    return -1;                                          // errno has the reason
   }
 
-  // Returns OpenSSL's error code. Sets errno to EAGAIN if we only have to wait for the socket.
+  // Sets errno after a call to OpenSSL has failed, and returns OpenSSL's own error code.
   int handle_error(int result) {
     const int error = SSL_get_error(ssl.get(), result);
-    if (error == SSL_ERROR_WANT_READ || error == SSL_ERROR_WANT_WRITE) {
-      awaited = error == SSL_ERROR_WANT_READ ? POLLIN : POLLOUT;
-      errno = EAGAIN;
+    if (error == SSL_ERROR_WANT_READ) {
+      retry_after(POLLIN);
+    } else if (error == SSL_ERROR_WANT_WRITE) {
+      retry_after(POLLOUT);
     } else if (error == SSL_ERROR_ZERO_RETURN) {
       errno = EPIPE;  // the other side sends no more, but it may still wait for our response
     } else if (error == SSL_ERROR_SSL) {
-      fail(describe_error());
+      fail(describe_error());  // TLS itself failed, perhaps because of a certificate
     } else {
       fail("");  // the socket failed, as it does whenever a server is down
     }
     return error;
+  }
+
+  // Nothing is wrong, but the socket isn't ready.
+  void retry_after(short event) {
+    awaited = event;
+    errno = EAGAIN;
   }
 
   std::string describe_error() const {
