@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# ./learn exercise and ./learn grade.
+# ./learn exercise, ./learn grade and ./learn verify.
 
 do_exercise() { # listing, showing and copying exercises needs no build
   reserve_stdout
@@ -23,4 +23,10 @@ do_grade() {
   require_python
   cd "$CALLER_DIR" || exit
   exec_program "$PYTHON" -B "$CHECKOUT/exercises/grader/grade.py" "$@"
+}
+
+do_verify() {
+  cd "$CALLER_DIR" || exit
+  export RAFT_PROGRAM_NAME="$TYPED_NAME verify"
+  exec_program "$BASH" "$CHECKOUT/tests/chapters/run" "$@"
 }

@@ -1,0 +1,223 @@
+#pragma once
+// Chapter 10: pre-vote, check-quorum, leadership transfer and the operator's requests.
+
+#include "live_cluster.h"
+
+namespace chapter_tests {
+
+// Returns the number of the poll that the server starts at its next timeout.
+inline std::size_t next_poll(Server& server) {
+  ticks_until_it_sends(server);
+  return sent_to<RequestPreVote>(2, take_outbox(server)).poll;
+}
+
+inline void answer_poll(Server& server, ServerId voter, std::size_t poll, bool granted = true) {
+  const RequestPreVoteReply reply{.poll = poll, .vote_granted = granted};
+  deliver(server, voter, server.current_term, reply);
+}
+
+inline bool grants_pre_vote(Server& server, Term term, Index last_index, Term last_term) {
+  const RequestPreVote request{.poll = 7, .last_log_index = last_index, .last_log_term = last_term};
+  const auto reply = sent_to<RequestPreVoteReply>(3, deliver(server, 3, term, request));
+  expect("the poll in the reply to poll 7", reply.poll, 7);
+  return reply.vote_granted;
+}
+
+SECTION(10, "Starting a poll");
+
+TEST(a_server_that_is_cut_off_does_not_raise_its_term) {
+  Server server = server_with({1, 2});
+  const Messages sent = tick(server, 1000);
+  expect("the term of a server in term 2 after 1000 ticks alone", server.current_term, 2);
+  const auto request = sent_to<RequestPreVote>(2, sent);
+  expect("last_log_index in its RequestPreVote", request.last_log_index, 2);
+  expect("last_log_term in its RequestPreVote", request.last_log_term, 2);
+}
+
+SECTION(10, "Answering and counting");
+
+TEST(a_pre_vote_checks_the_log_and_promises_nothing) {
+  Server server = server_with({1, 2});
+  expect("whether a shorter log gets a pre-vote", grants_pre_vote(server, 2, 1, 1), false);
+  expect("whether a lower term gets a pre-vote", grants_pre_vote(server, 1, 2, 2), false);
+  expect("whether an equal log gets a pre-vote", grants_pre_vote(server, 2, 2, 2), true);
+  expect("the server's vote afterward", server.voted_for, "none");
+}
+
+TEST(a_majority_of_pre_votes_starts_an_election) {
+  Server server = server_with({1}, {1, 2, 3, 4, 5});
+  const std::size_t poll = next_poll(server);
+  answer_poll(server, 2, poll);
+  answer_poll(server, 3, poll, false);
+  expect("the term with 2 of 5 pre-votes", server.current_term, 1);
+  answer_poll(server, 4, poll);
+  expect("the term with 3 of 5 pre-votes", server.current_term, 2);
+  answer_poll(server, 5, poll);
+  vote_for(server, 2);
+  expect("the role with 2 of 5 votes and a late pre-vote", role_of(server), "candidate");
+}
+
+SECTION(10, "Late replies");
+
+TEST(a_reply_to_an_earlier_poll_does_not_count) {
+  Server server = server_with({1});
+  const std::size_t first = next_poll(server);
+  const std::size_t second = next_poll(server);
+  answer_poll(server, 2, first);
+  expect("the term after a late reply to the previous poll", server.current_term, 1);
+  reply_to(server, 1, append_after(1, 1));
+  answer_poll(server, 3, second);
+  expect("the term after a reply that follows the leader's heartbeat", server.current_term, 1);
+}
+
+SECTION(10, "Leader stickiness");
+
+TEST(a_follower_with_a_working_leader_grants_no_pre_vote) {
+  Server server = new_server();
+  reply_to(server, 1, append_after(0, 0));
+  expect("a follower's reply to a RequestPreVote just after a heartbeat",
+         summary(deliver(server, 3, 1, RequestPreVote{})), "no message");
+}
+
+SECTION(10, "Check-quorum");
+
+TEST(a_leader_steps_down_only_without_a_majority) {
+  Cluster cluster;
+  cluster.down = {3};
+  cluster.tick(1000);
+  expect("S1's role after 1000 ticks with one follower", role_of(cluster.s(1)), "leader");
+  expect("its term", cluster.s(1).current_term, 1);
+  cluster.down = {2, 3};
+  cluster.tick(610);
+  expect("S1's role after 610 ticks without followers", role_of(cluster.s(1)), "follower");
+}
+
+TEST(replies_from_an_earlier_term_do_not_pass_the_quorum_check) {
+  Server server = new_leader();
+  acknowledge(server, 2, 1);
+  tick(server, 200);
+  elect(server);
+  tick(server, 290);
+  expect("the role 290 ticks into a second term", role_of(server), "leader");
+  tick(server, 10);
+  expect("the role after 300 ticks without a reply in that term", role_of(server), "follower");
+}
+
+SECTION(10, "Leadership transfer");
+
+TEST(a_transfer_waits_until_the_target_has_the_whole_log) {
+  Cluster cluster;
+  expect("transfer_leadership to itself", cluster.s(1).transfer_leadership(1), false);
+  expect("transfer_leadership to a server that is no voter", cluster.s(1).transfer_leadership(7),
+         false);
+  cluster.down = {3};
+  cluster.propose(2);
+  cluster.settle();
+  expect("transfer_leadership to S3", cluster.s(1).transfer_leadership(3), true);
+  expect("what propose returns during the transfer", cluster.s(1).propose("x=1"), "none");
+  cluster.settle();
+  expect("the TimeoutNow messages while S3 is behind", cluster.count_sent("TimeoutNow", 3), 0);
+  cluster.down.clear();
+  cluster.tick(70);
+  expect("the leaders 70 ticks after S3 returns", cluster.leaders(), Ids{3});
+  cluster.s(3).transfer_leadership(1);
+  cluster.settle();
+  expect("whether S1 accepts a command after a transfer back",
+         cluster.s(1).propose("x=1").has_value(), true);
+}
+
+TEST(a_transfer_to_a_dead_server_is_abandoned) {
+  Cluster cluster;
+  cluster.down = {3};
+  cluster.s(1).transfer_leadership(3);
+  cluster.tick(310);
+  expect("what propose returns 310 ticks into the transfer", cluster.s(1).propose("x=1"), 2);
+}
+
+TEST(a_pending_change_waits_for_the_end_of_a_transfer) {
+  Cluster cluster;
+  cluster.down = {2};
+  cluster.tick(150);
+  cluster.s(1).change_voters({1, 2});
+  cluster.s(1).transfer_leadership(3);
+  take_outbox(cluster.s(1));  // the TimeoutNow is lost
+  cluster.down.clear();
+  cluster.tick(200);
+  expect("the last index during the transfer", cluster.s(1).last_index(), 1);
+  cluster.tick(200);
+  expect("the voters after the transfer fails", cluster.s(1).configuration().voters, Ids{1, 2});
+}
+
+SECTION(10, "A fourth server");
+
+TEST(the_status_shows_the_voters) {
+  Database database;
+  database.expect_response("status", "S1 is the leader in term 1, voters { 1 2 3 }");
+  database.raft(1).change_voters({1, 2, 3, 4});
+  database.expect_response("status", "S1 is the leader in term 1, voters { 1 2 3 }, changing");
+}
+
+PROGRAM_TEST(a_fourth_server_starts_without_voters) {
+  LiveCluster cluster;
+  cluster.start(4);
+  cluster.await("status", "S4 has no leader in term 0, voters { }");
+}
+
+SECTION(10, "Two new requests");
+
+TEST(an_operator_transfers_the_leadership) {
+  Database database;
+  database.expect_response("transfer 2", "rejected: the leader is S1", 3);
+  database.expect_response("transfer 7", "error:");
+  database.expect_response("transfer 2", "started");
+  expect("S2's role after \"transfer 2\"", role_of(database.raft(2)), "leader");
+  database.down = {3};
+  database.expect_response("transfer 3", "started", 2);
+  database.expect_response("x=1", "rejected: no leader yet", 2);
+}
+
+TEST(an_operator_replaces_a_server) {
+  Database database;
+  database.start(Server(4, {}, 4));
+  database.expect_response("voters", "error:");
+  database.expect_response("voters 1 2 4", "started");
+  database.tick(60);
+  database.expect_response("status", "S4 follows S1 in term 1, voters { 1 2 4 }", 4);
+}
+
+TEST(an_operator_learns_that_a_change_was_abandoned) {
+  Database database;
+  database.down = {2};
+  database.tick(200);
+  const ClientId first = database.send("voters 1 2");
+  database.tick(1000);
+  expect("the response to \"voters 1 2\" while S2 is down", database.responses[first],
+         "no response");
+  const ClientId retry = database.send("voters 1 2");
+  database.expect_response("voters 1 3", "rejected:");
+  database.tick(510);
+  expect_prefix("the response after 1510 ticks", database.responses[first], "error:");
+  expect_prefix("the response to a retry", database.responses[retry], "error:");
+  database.expect_response("voters 1 3", "started");
+}
+
+TEST(an_operator_learns_that_the_leader_stepped_down_during_a_change) {
+  Database database;
+  database.down = {2, 3};
+  const ClientId client = database.send("voters 1 2 3 4");
+  database.tick(610);
+  expect_prefix("the response to \"voters 1 2 3 4\"", database.responses[client], "unknown:");
+}
+
+SECTION(10, "Starting a poll");
+
+TEST(the_messages_of_chapter_10_are_encoded) {
+  expect_encoding(RequestVote{.last_log_index = 3, .last_log_term = 2, .transfer = true},
+                  "RequestVote 3 2 1");
+  expect_encoding(RequestPreVote{.poll = 7, .last_log_index = 3, .last_log_term = 2},
+                  "RequestPreVote 7 3 2");
+  expect_encoding(RequestPreVoteReply{.poll = 7, .vote_granted = true}, "RequestPreVoteReply 7 1");
+  expect_encoding(TimeoutNow{}, "TimeoutNow");
+}
+
+}  // namespace chapter_tests

@@ -1,0 +1,238 @@
+#pragma once
+// Chapter 9: sessions, the client, and reads that bypass the log.
+
+#include "live_cluster.h"
+
+namespace chapter_tests {
+
+SECTION(9, "Sessions");
+
+TEST(a_retried_command_takes_effect_once) {
+  Database database({1});
+  database.expect_response("open session", "session 1 is open");
+  database.expect_response("open session", "session 2 is open");
+  database.expect_response("1#1 add n 5", "5");
+  database.expect_response("2#1 add n 1", "6");
+  expect("the response to a retry of \"1#1 add n 5\"", database.ask("1#1 add n 5"), "5");
+  database.expect_response("get n", "6");
+}
+
+TEST(a_late_copy_of_an_earlier_command_is_skipped) {
+  Database database({1});
+  for (const char* request : {"open session", "1#1 x=1", "1#2 x=2"}) database.ask(request);
+  expect_prefix("the response to 1#1 after 1#2", database.ask("1#1 x=1"), "error:");
+  database.expect_response("get x", "2");
+}
+
+SECTION(9, "Sessions in the server");
+
+TEST(a_tag_does_not_hide_the_request_behind_it) {
+  Database database({1});
+  database.ask("open session");
+  database.expect_response("1#1 book 7A nothing", "error:");
+  expect_prefix("the response to \"1#2 status\"", database.ask("1#2 status"), "S1 is the leader");
+}
+
+TEST(a_file_with_sessions_is_loaded) {
+  Database database({1});
+  for (const char* request : {"open session", "1#1 x=1"}) database.ask(request);
+  MemoryDisk disk;
+  storage_on(disk).save(database.raft(1));
+  expect("the last index after a restart", load_from(disk).last_index(), 3);
+}
+
+SECTION(9, "Sessions in snapshots");
+
+TEST(sessions_survive_a_snapshot) {
+  Database database({1});
+  database.s(1).snapshot_interval = 1;
+  for (const char* request : {"open session", "1#1 add n 5", "x=1", "x=2"}) database.ask(request);
+  database.restart_and_elect();
+  expect("the response to a retry after a restart from a snapshot", database.ask("1#1 add n 5"),
+         "5");
+  database.expect_response("get n", "5");
+  database.expect_response("open session", "session 2 is open");
+}
+
+SECTION(9, "Session expiry");
+
+TEST(the_least_recently_used_session_expires) {
+  Database database({1});
+  database.s(1).sessions.limit = 2;
+  for (const char* request : {"open session", "open session", "1#1 x=1"}) database.ask(request);
+  database.expect_response("open session", "session 3 is open");
+  expect_prefix("the response in session 2, with room for two sessions", database.ask("2#1 x=2"),
+                "expired:");
+  database.expect_response("1#2 add x 1", "2");
+  database.expect_response("open session", "session 4 is open");
+}
+
+SECTION(9, "The client's side");
+
+#if CHAPTER < 12
+// Plays every server for one run of ./client. The first three attempts at a command fail.
+struct UnreliableServer {
+  Socket listener;
+  std::vector<std::string> commands;  // with their tags, in order, without repeats
+  std::string output;
+
+  UnreliableServer(const std::vector<std::string>& command, const std::string& input) {
+    const in_port_t port = listener.bind_to_free_port();
+    listen(listener.descriptor, SOMAXCONN);
+    for (ServerId id = 0; id <= 99; ++id) set_address(id, port);
+    Process client(command, input);
+    Timeout timeout;
+    for (std::size_t attempts = 0; client.is_running() && timeout.nap();) {
+      if (!listener.has_input(0)) continue;
+      const Socket connection(accept(listener.descriptor, nullptr, nullptr));
+      const std::string request = connection.read_line();
+      if (request == "open session") connection.write_line("session 7 is open");
+      if (request == "open session" || request == "no response") continue;
+      if (commands.empty() || commands.back() != request) commands.push_back(request);
+      ++attempts;
+      if (attempts == 2) connection.write_line("unknown: leadership lost");
+      if (attempts == 3) connection.write_line("rejected: the leader is S2");
+      if (attempts > 3) connection.write_line("ok");
+    }
+    client.expect_success();
+    output = client.output();
+  }
+
+  std::size_t sequence(std::size_t position) const {
+    expect_prefix("the client's request in session 7", commands.at(position), "7#");
+    return std::strtoull(commands[position].c_str() + 2, nullptr, 10);
+  }
+};
+
+PROGRAM_TEST(the_client_retries_with_the_same_tag) {
+  const UnreliableServer server({"../client", "add", "n", "1"}, "");
+  expect("what ./client add n 1 prints after three failed attempts", server.output, "ok\n");
+  expect("the number of different requests in its attempts", server.commands.size(), 1);
+  expect("its request", server.commands[0], "7#" + Value(server.sequence(0)).text + " add n 1");
+}
+
+PROGRAM_TEST(the_client_gives_each_command_a_higher_number) {
+  const UnreliableServer first({"../client"}, "add n 1\n\nadd n 1\n");
+  expect("what ./client prints for two commands on its input", first.output, "ok\nok\n");
+  expect("the number of different requests", first.commands.size(), 2);
+  expect("whether the second has a higher number", first.sequence(1) > first.sequence(0), true);
+  const UnreliableServer second({"../client"}, "add n 1\n");
+  expect("whether a later client with the same session ID uses other numbers",
+         second.sequence(0) != first.sequence(0), true);
+}
+#endif
+
+PROGRAM_TEST(the_client_works_with_the_server) {
+  LiveCluster cluster;
+  cluster.start_alone();
+  Process client({"../client"}, "add n 5\nadd n 1\n");
+  client.expect_success();
+  expect("what ./client prints for add n 5 and add n 1", client.output(), "5\n6\n");
+  expect("whether ./client fly exits with an error", Process({"../client", "fly"}).wait() != 0, true);
+}
+
+SECTION(9, "ReadIndex reads");
+
+TEST(a_read_adds_nothing_to_the_log) {
+  Database database;
+  database.ask("x=1");
+  database.expect_response("get x", "1");
+  database.expect_response("1#1 get x", "1");
+  expect("the last index after a write and two reads", database.raft(1).last_index(), 2);
+  database.expect_response("get x", "rejected: the leader is S1", 2);
+  database.expect_response("get x y", "error:");
+}
+
+inline void confirm(Server& leader, ServerId follower, Round round) {
+  deliver(leader, follower, leader.current_term, VerifyLeaderReply{.round = round});
+}
+
+SECTION(9, "A new leader's commit index");
+
+TEST(a_new_leader_serves_no_read_before_its_no_op_commits) {
+  Server server = new_leader();
+  const Round round = server.start_read();
+  confirm(server, 2, round);
+  expect("can_read before the no-op commits", server.can_read(round), false);
+  acknowledge(server, 2, 1);
+  expect("can_read after it commits", server.can_read(round), true);
+}
+
+SECTION(9, "Confirming leadership");
+
+TEST(each_read_needs_a_new_confirmation_from_a_majority) {
+  Server server = new_leader();
+  acknowledge(server, 2, 1);
+  const Round first = server.start_read();
+  expect("the round in the request", sent_to<VerifyLeader>(2, take_outbox(server)).round, first);
+  expect("can_read before any follower replies", server.can_read(first), false);
+  confirm(server, 2, first);
+  expect("can_read after S2 replies", server.can_read(first), true);
+  const Round second = server.start_read();
+  confirm(server, 3, first);
+  expect("can_read for a second read, with replies to the first", server.can_read(second), false);
+  confirm(server, 3, second);
+  confirm(server, 3, first);
+  expect("can_read after S3's replies arrive out of order", server.can_read(second), true);
+  deliver(server, 2, 2, append_after(1, 1, {2}, 2));
+  expect("can_read after the leader steps down", server.can_read(second), false);
+}
+
+SECTION(9, "Serving reads");
+
+TEST(a_lost_confirmation_is_requested_again) {
+  Cluster cluster;
+  const Round round = cluster.s(1).start_read();
+  take_outbox(cluster.s(1));
+  cluster.tick(60);
+  expect("can_read 60 ticks after the requests are lost", cluster.s(1).can_read(round), true);
+}
+
+TEST(a_confirmation_from_an_earlier_term_does_not_count) {
+  Server server = new_server();
+  deliver(server, 2, 1, VerifyLeaderReply{.round = 9});
+  elect(server);
+  acknowledge(server, 3, 1);
+  expect("can_read in term 2, with only a reply from term 1", server.can_read(server.start_read()),
+         false);
+}
+
+SECTION(9, "A leader that is busy with reads");
+
+TEST(followers_that_receive_only_reads_start_no_election) {
+  Cluster cluster;
+  for (int i = 0; i < 10; ++i) {
+    cluster.s(1).start_read();
+    cluster.settle();
+    expect("what S2 sends 100 ticks after a VerifyLeader", summary(tick(cluster.s(2), 100)),
+           "no message");
+  }
+}
+
+TEST(a_leader_that_receives_only_replies_to_reads_keeps_leading) {
+  Cluster cluster;
+  for (int i = 0; i < 20; ++i) {
+    tick(cluster.s(1), 50);  // the heartbeats are lost
+    const Round round = cluster.s(1).start_read();
+    cluster.settle();
+    expect("can_read while only the reads get replies", cluster.s(1).can_read(round), true);
+  }
+}
+
+SECTION(9, "The whole program");
+
+TEST(a_leader_that_steps_down_rejects_its_reads) {
+  Database database;
+  database.down = {2, 3};
+  database.tick(200);
+  const ClientId client = database.send("get x");
+  database.ask_as("S2", encode(Message{2, 1, 2, append_after(1, 1)}));
+  expect_prefix("the response to a waiting read", database.responses[client], "rejected:");
+}
+
+TEST(confirmations_are_encoded) {
+  expect_encoding(VerifyLeader{.round = 7}, "VerifyLeader 7");
+  expect_encoding(VerifyLeaderReply{.round = 7}, "VerifyLeaderReply 7");
+}
+
+}  // namespace chapter_tests

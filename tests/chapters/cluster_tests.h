@@ -1,0 +1,230 @@
+#pragma once
+// Chapter 6: the replica, the state file, the store and the server.
+
+#include "live_cluster.h"
+
+namespace chapter_tests {
+
+SECTION(6, "Waiting for the result");
+
+TEST(a_client_gets_its_result_once_the_command_is_committed) {
+  Database database;
+  const ClientId ada = database.send("book 7A Ada");
+  const ClientId bob = database.send("book 7A Bob");
+  expect("Ada's response before a follower has the entry", database.responses[ada], "no response");
+  database.settle();
+  expect("Ada's response after the commit", without_revision(database.responses[ada]), "ok");
+  expect("Bob's response", database.responses[bob], "taken");
+}
+
+TEST(a_client_never_gets_the_result_of_another_entry) {
+  Database database;
+  database.down = {2, 3};
+  const ClientId ada = database.send("book 7A Ada");
+  database.ask_as("S2", encode(Message{2, 1, 2, append_after(1, 1, {2}, 2)}));
+  expect_prefix("Ada's response after a new leader commits another entry at her index",
+                database.responses[ada], "rejected:");
+}
+
+TEST(a_leader_that_steps_down_reports_unknown_outcomes) {
+  Database database;
+  database.down = {2, 3};
+  const ClientId ada = database.send("book 7A Ada");
+  database.ask_as("S2", encode(Message{2, 1, 2, append_after(1, 1)}));
+  expect_prefix("Ada's response after the leader steps down", database.responses[ada], "unknown:");
+}
+
+SECTION(6, "Finding the leader");
+
+TEST(a_follower_redirects_clients) {
+  Database database;
+  database.expect_response("x=1", "rejected: the leader is S1", 2);
+  database.restart(2);
+  database.expect_response("x=1", "rejected: no leader yet", 2);
+}
+
+TEST(a_server_reports_its_status) {
+  Database database;
+  expect_prefix("S1's status", database.ask("status", 1), "S1 is the leader in term 1");
+  expect_prefix("S2's status", database.ask("status", 2), "S2 follows S1 in term 1");
+  database.restart(2);
+  expect_prefix("S2's status after a restart", database.ask("status", 2), "S2 has no leader");
+}
+
+SECTION(6, "Replacing a file");
+
+TEST(a_replaced_file_survives_a_power_failure) {
+  MemoryDisk disk;
+  replace_file(disk, "data", "old");
+  replace_file(disk, "data", "new");
+  for (const std::string& contents : disk.after_crash) {
+    if (contents == "old" || contents == "new") continue;
+    fail("the file after a power failure during replace_file", "old or new", contents);
+  }
+  disk.lose_power();
+  expect("the file after a power failure that follows replace_file", disk.read("data"), "new");
+}
+
+SECTION(6, "Saving");
+
+TEST(every_change_of_the_persistent_state_is_saved) {
+  MemoryDisk disk;
+  Storage storage = storage_on(disk);
+  Server server = new_server();
+  const auto save_and_check = [&](const std::string& change) {
+    storage.save(server);
+    const Server loaded = after_power_failure(disk);
+    const std::string when = " that is loaded after " + change + ", a save and a power failure";
+    expect("the term" + when, loaded.current_term, server.current_term);
+    expect("the vote" + when, loaded.voted_for, server.voted_for);
+    expect("the terms in the log" + when, terms_of(loaded), terms_of(server));
+  };
+  save_and_check("the start");
+  deliver(server, 2, 1, AppendEntriesReply{});
+  save_and_check("a new term");
+  grants(server, 2, 1);
+  save_and_check("a vote");
+  reply_to(server, 1, append_after(0, 0, {1, 1, 1}));
+  save_and_check("new entries");
+  reply_to(server, 3, append_after(3, 1));
+  save_and_check("a term without a vote");
+  reply_to(server, 3, append_after(1, 1, {2, 2}));
+  save_and_check("overwriting two entries");
+  reply_to(server, 4, append_after(1, 1, {4}));
+  save_and_check("a truncation");
+}
+
+TEST(an_unchanged_state_is_not_written_again) {
+  MemoryDisk disk;
+  Storage storage = storage_on(disk);
+  const Server server = server_with({1, 1});
+  storage.save(server);
+  disk.bytes_written = 0;
+  storage.save(server);
+  expect("the bytes that a second save of the same state writes", disk.bytes_written, 0);
+}
+
+SECTION(6, "Loading");
+
+TEST(commands_and_configurations_are_loaded) {
+  MemoryDisk disk;
+  expect("a new server's log, without a file", terms_of(load_from(disk)), "no entries");
+  Server server = server_with({1}, {1, 2});
+  server.log.push_back(Entry{.term = 1, .command = "book 7A Ada"});
+  storage_on(disk).save(server);
+  const Server loaded = load_from(disk);
+  expect("the last command after a restart", loaded.log.back().command, "book 7A Ada");
+  expect("the voters after a restart", loaded.configuration().voters, Ids{1, 2});
+}
+
+TEST(a_server_rejects_a_file_that_is_not_its_own) {
+  MemoryDisk disk;
+  storage_on(disk).save(server_with({1}));
+  expect("whether S2 accepts S1's file", can_load(disk, 2), false);
+  disk.data() += "nonsense\nnonsense\n";
+  expect("whether S1 accepts its file with nonsense at the end", can_load(disk), false);
+  disk.data() = "nonsense\n";
+  expect("whether S1 accepts a file of nonsense", can_load(disk), false);
+}
+
+SECTION(6, "A key-value store");
+
+TEST(the_store_puts_gets_and_deletes) {
+  Database database({1});
+  database.expect_response("get x", "nothing");
+  database.expect_response("x=1", "ok");
+  database.expect_response("x=2", "ok");
+  database.expect_response("get x", "2");
+  database.expect_response("del x", "ok");
+  database.expect_response("get x", "nothing");
+  database.expect_response("del x", "nothing");
+}
+
+TEST(the_store_books_compares_and_adds) {
+  Database database({1});
+  database.expect_response("book 7A Ada", "ok");
+  database.expect_response("book 7A Bob", "taken");
+  database.expect_response("cas 7A Bob Eve", "failed");
+  database.expect_response("cas 7A Ada Eve", "ok");
+  database.expect_response("get 7A", "Eve");
+  database.expect_response("cas lock nothing me", "ok");
+  database.expect_response("add n 5", "5");
+  database.expect_response("add n -7", "-2");
+  database.expect_response("get n", "-2");
+  for (const char* bad : {"add 7A 1", "add n one", "x=", "=1", "x=1 2", "get", "book 7B", "fly"}) {
+    database.expect_response(bad, "error:");
+  }
+}
+
+SECTION(6, "Checking the input");
+
+TEST(bad_input_never_reaches_the_log) {
+  Database database;
+  for (const char* bad : {"", "x=\1", "x+=1", "x=nothing", "book 7A Ada Lovelace"}) {
+    database.expect_response(bad, "error:");
+  }
+  expect_prefix("the response to 5000 bytes", database.ask("x=" + std::string(4998, 'a')), "error:");
+  expect("the last index after these requests", database.raft(1).last_index(), 1);
+  database.expect_response("  x=1 ", "ok");
+}
+
+TEST(an_invalid_message_is_rejected) {
+  Database database;
+  for (const char* bad : {"raft 2 1 1 Nonsense", "raft 2 3 1 RequestVoteReply 1",
+                          "raft 2 1 1 AppendEntriesReply 1 99 0",
+                          "raft 2 1 2 AppendEntries 0 0 0 2 3:x=1"}) {
+    expect_prefix(database.describe(bad, 1), database.ask_as("S2", bad), "error:");
+  }
+}
+
+SECTION(6, "Stale reads");
+
+TEST(a_leader_that_is_cut_off_serves_no_read) {
+  Database database;
+  database.ask("x=1");
+  database.down = {2, 3};
+  database.tick(200);
+  expect("the response to \"get x\" from a leader that can reach no follower",
+         database.ask("get x"), "no response");
+}
+
+SECTION(6, "Persist, send, apply");
+
+PROGRAM_TEST(three_servers_keep_their_data_when_all_are_killed) {
+  LiveCluster cluster;
+  for (ServerId id = 1; id <= 3; ++id) cluster.start(id);
+  cluster.await("7A=Ada", "ok");
+  cluster.servers.clear();
+  for (ServerId id = 2; id <= 3; ++id) cluster.start(id);
+  cluster.await("get 7A", "Ada");
+}
+
+PROGRAM_TEST(a_server_does_not_start_with_a_corrupt_file) {
+  const LiveCluster cluster;
+  write_file(data_file, "nonsense\n");
+  Process server(LiveCluster::server_command(1));
+  const int status = server.wait("it stops, because " + data_file + " is corrupt");
+  expect("whether it exits with an error", status != 0, true);
+  expect("the file afterward", read_file(data_file), "nonsense\n");
+}
+
+PROGRAM_TEST(two_servers_cannot_share_a_file) {
+  LiveCluster cluster;
+  cluster.start(1);
+  cluster.await("status", "S1 ");
+  expect_part("what a server without a data file prints", cluster.servers[1]->errors(), data_file);
+  set_address(1, cluster.ports[2]);
+  Process second(LiveCluster::server_command(1));
+  const int status = second.wait("it stops, because another S1 has locked " + data_file);
+  expect("whether it exits with an error", status != 0, true);
+}
+
+SECTION(6, "The driver loop");
+
+PROGRAM_TEST(a_server_needs_a_valid_id) {
+  const LiveCluster cluster;
+  Process server({"../server", "one"});
+  expect("whether ./server one exits with an error", server.wait() != 0, true);
+}
+
+}  // namespace chapter_tests

@@ -1,0 +1,231 @@
+#pragma once
+// Chapter 8: log compaction and snapshots.
+
+#include "replicas.h"
+
+namespace chapter_tests {
+
+inline void apply_and_compact(Server& server) {
+  while (server.next_to_apply()) {
+  }
+  server.compact("state");
+}
+
+// Its snapshot covers the entries 1 to 3, and its log has entry 4.
+inline Server compacted_follower() {
+  Server server = new_server();
+  reply_to(server, 2, append_after(0, 0, {1, 1, 2, 2}, 3));
+  apply_and_compact(server);
+  return server;
+}
+
+inline InstallSnapshot snapshot_at(Index index, Term term) {
+  const Entry last{.term = term, .configuration = Configuration{.voters = {1, 2, 4}}};
+  return {.last_index = index, .last_entry = last, .data = "new"};
+}
+
+// S2 misses five entries that the leader then discards, and the snapshot that replaces them.
+inline Cluster with_s2_behind_the_snapshot() {
+  Cluster cluster;
+  cluster.down = {2};
+  cluster.propose(5);
+  cluster.settle();
+  apply_and_compact(cluster.s(1));
+  cluster.tick(120);
+  cluster.settle();
+  cluster.down.clear();
+  cluster.sent.clear();
+  return cluster;
+}
+
+SECTION(8, "Snapshots");
+
+TEST(restoring_a_snapshot_replaces_the_whole_store) {
+  Store store;
+  Store other;
+  store.apply("x=1");
+  store.apply("7A=Ada");
+  other.apply("y=2");
+  const std::string snapshot = store.snapshot();
+  Reader in{snapshot};
+  other.restore(in);
+  expect("x in the restored store", without_revision(other.get("x")), "1");
+  expect("7A in the restored store", without_revision(other.get("7A")), "Ada");
+  expect("a key that is not in the snapshot", without_revision(other.get("y")), "nothing");
+}
+
+SECTION(8, "Taking a snapshot");
+
+TEST(compaction_discards_only_the_applied_entries) {
+  const Server server = compacted_follower();
+  expect("log.start after applying 3 of 4 entries and compacting", server.log.start, 3);
+  expect("the snapshot", server.log.snapshot, "state");
+  expect("the last index", server.last_index(), 4);
+  expect("the term at the snapshot's index", server.log[3].term, 2);
+  expect("the voters", server.configuration().voters, Ids{1, 2, 3});
+}
+
+TEST(a_snapshot_records_the_configuration_at_its_index) {
+  Server server = new_server();
+  AppendEntries request = append_after(0, 0, {1, 1}, 2);
+  request.entries[0].configuration = Configuration{.voters = {1, 2, 3, 4}};
+  request.entries.push_back({.term = 1, .configuration = Configuration{.voters = {1, 2, 4}}});
+  reply_to(server, 1, request);
+  apply_and_compact(server);
+  expect("the voters of an entry after the snapshot", server.configuration().voters, Ids{1, 2, 4});
+  reply_to(server, 2, append_after(2, 1, {2}));
+  expect("the voters once it is overwritten", server.configuration().voters, Ids{1, 2, 3, 4});
+}
+
+TEST(a_replica_takes_snapshots_and_restarts_from_them) {
+  Database database({1});
+  database.s(1).snapshot_interval = 4;
+  for (int i = 0; i < 10; ++i) database.ask("add n 1");
+  expect_between("log.start after 11 entries, with a snapshot_interval of 4",
+                 database.raft(1).log.start, 4, 11);
+  database.restart_and_elect();
+  database.expect_response("get n", "10");
+}
+
+SECTION(8, "Saving and recovering");
+
+TEST(a_snapshot_replaces_the_entries_in_the_file) {
+  MemoryDisk disk;
+  Storage storage = storage_on(disk);
+  Server server = new_server();
+  reply_to(server, 1, append_after(0, 0, std::vector<Term>(100, 1), 99));
+  storage.save(server);
+  apply_and_compact(server);
+  storage.save(server);
+  expect_between("the file's size after compacting 99 of 100 entries", disk.data().size(), 1, 500);
+  reply_to(server, 2, append_after(100, 1, {2}));
+  storage.save(server);
+  const Server loaded = after_power_failure(disk);
+  expect("log.start after a restart", loaded.log.start, 99);
+  expect("the snapshot after a restart", loaded.log.snapshot, "state");
+  expect("the last index after a restart", loaded.last_index(), 101);
+  expect("the term after a restart", loaded.current_term, 2);
+  expect("the commit index after a restart", loaded.commit_index, 99);
+}
+
+#if CHAPTER == 8
+TEST(the_sessions_of_chapter_9_are_rejected) {
+  MemoryDisk disk;
+  Server server = compacted_follower();
+  server.log.snapshot = " id 1 2 0 0:";
+  storage_on(disk).save(server);
+  expect("whether the server accepts a file with chapter 9's sessions", can_load(disk), false);
+  Database({1}).expect_response("3#7 add x 1", "error:");
+}
+#endif
+
+SECTION(8, "Sending a snapshot");
+
+TEST(a_follower_that_needs_discarded_entries_gets_the_snapshot) {
+  Cluster cluster = with_s2_behind_the_snapshot();
+  cluster.tick(60);
+  expect("S2's snapshot, 60 ticks after it returns", cluster.s(2).log.snapshot, "state");
+  expect("S2's commit index", cluster.s(2).commit_index, 6);
+}
+
+TEST(a_lost_snapshot_is_replaced_after_the_next_heartbeat) {
+  Cluster cluster = with_s2_behind_the_snapshot();
+  cluster.propose(1);
+  cluster.hop();
+  cluster.hop();
+  cluster.in_flight.clear();
+  cluster.tick(60);
+  expect("the snapshots sent after one is lost", cluster.count_sent("InstallSnapshot", 2), 2);
+  expect("S2's snapshot", cluster.s(2).log.snapshot, "state");
+}
+
+SECTION(8, "A hundred copies");
+
+TEST(many_rejections_cause_one_snapshot) {
+  Cluster cluster = with_s2_behind_the_snapshot();
+  cluster.propose(30);
+  cluster.settle();
+  cluster.tick(200);
+  expect("the snapshots sent during 30 commands", cluster.count_sent("InstallSnapshot", 2), 1);
+  expect("S2's last index", cluster.s(2).last_index(), cluster.s(1).last_index());
+}
+
+TEST(many_late_acknowledgments_cause_at_most_one_snapshot) {
+  Cluster cluster;
+  cluster.propose(30);
+  cluster.hop();
+  const Messages replies = std::exchange(cluster.in_flight, {});
+  for (const Message& reply : replies) {
+    if (reply.from == 2) cluster.deliver(reply);
+  }
+  apply_and_compact(cluster.s(1));
+  for (const Message& reply : replies) {
+    if (reply.from == 3) cluster.deliver(reply);
+  }
+  cluster.tick(200);
+  expect_between("the snapshots sent to S3, whose 30 replies arrive after the compaction",
+                 cluster.count_sent("InstallSnapshot", 3), 0, 1);
+  expect("S3's commit index", cluster.s(3).commit_index, 31);
+}
+
+SECTION(8, "Installing a snapshot");
+
+TEST(a_snapshot_replaces_a_log_that_conflicts_with_it) {
+  Server server = server_with({1, 1, 1, 1});
+  const AppendEntriesReply reply = reply_to(server, 2, snapshot_at(3, 2));
+  expect("whether the follower accepts the snapshot", reply.success, true);
+  expect("the match index in its reply", reply.match_index, 3);
+  expect("its last index", server.last_index(), 3);
+  expect("its commit index", server.commit_index, 3);
+  expect("its voters", server.configuration().voters, Ids{1, 2, 4});
+  expect("the leader that it knows", server.leader, 2);
+}
+
+TEST(a_snapshot_does_not_remove_entries_that_follow_it) {
+  Server server = server_with({1, 1, 1, 1});
+  reply_to(server, 1, snapshot_at(3, 1));
+  expect("the last index of 4 entries after a matching snapshot at 3", server.last_index(), 4);
+}
+
+TEST(an_old_snapshot_is_ignored) {
+  Server server = compacted_follower();
+  reply_to(server, 2, snapshot_at(2, 1));
+  expect("log.start, which was 3, after a snapshot at index 2", server.log.start, 3);
+  expect("the commit index", server.commit_index, 3);
+}
+
+SECTION(8, "Requests that name a discarded entry");
+
+TEST(a_late_request_for_discarded_entries_succeeds) {
+  Server server = compacted_follower();
+  const AppendEntriesReply reply = reply_to(server, 2, append_after(1, 1, {1}));
+  expect("whether a follower with a snapshot at 3 accepts entry 2", reply.success, true);
+  expect_between("the match index in its reply", reply.match_index, 2, 3);
+
+  Database database;
+  database.start(server);
+  database.down = {2, 3};
+  const std::string late = encode(Message{2, 1, 2, append_after(1, 1, {1})});
+  database.raft(1).log.snapshot = Store{}.snapshot();
+  expect(database.describe(late, 1), database.ask_as("S2", late), "no response");
+  const std::string bad = "raft 2 1 2 InstallSnapshot 9 2 0: 0:";
+  expect_prefix("the response to a snapshot without voters", database.ask_as("S2", bad), "error:");
+}
+
+SECTION(8, "The whole program");
+
+TEST(a_snapshot_is_encoded) {
+  expect_encoding(snapshot_at(3, 2), "InstallSnapshot 3 2 voters { 1 2 4 } { } 3:new");
+}
+
+TEST(a_replica_catches_up_from_the_leaders_snapshot) {
+  Database database;
+  database.s(1).snapshot_interval = 4;
+  database.down = {2};
+  for (int i = 0; i < 10; ++i) database.ask("add n 1");
+  database.down.clear();
+  database.tick(120);
+  expect("n in S2's store after it returns", without_revision(database.s(2).store.get("n")), "10");
+}
+
+}  // namespace chapter_tests

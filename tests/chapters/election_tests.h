@@ -1,0 +1,197 @@
+#pragma once
+// Chapter 2: leader election.
+
+#include "programs.h"
+#include "servers.h"
+
+namespace chapter_tests {
+
+SECTION(2, "Server state");
+
+TEST(a_server_starts_as_a_follower) {
+  Server server = new_server();
+  expect("a new server's role", role_of(server), "follower");
+  expect("a new server's term", server.current_term, 0);
+  expect("a new server's leader", server.leader, "none");
+  expect("what it sends in its first 149 ticks", summary(tick(server, 149)), "no message");
+}
+
+SECTION(2, "Starting an election");
+
+TEST(a_follower_starts_an_election_when_its_timer_expires) {
+  Server server = new_server();
+  expect_between("the ticks until the first election", ticks_until_it_sends(server), 150, 300);
+  expect("S1's role after its timeout", role_of(server), "candidate");
+  expect("S1's term after its timeout", server.current_term, 1);
+  expect("what S1 sends", summary(server.outbox), "RequestVote to S2, RequestVote to S3");
+  expect("the term in its request", server.outbox[0].term, 1);
+  expect("the sender in its request", server.outbox[0].from, 1);
+  expect_between("the ticks until it tries again", ticks_until_it_sends(server), 150, 300);
+}
+
+TEST(a_candidate_forgets_the_old_leader) {
+  Server server = new_server();
+  deliver(server, 2, 1, AppendEntries{});
+  ticks_until_it_sends(server);
+  expect("S1's leader after its timeout", server.leader, "none");
+}
+
+TEST(a_cluster_of_one_elects_its_only_server) {
+  Server server = new_server({1});
+  tick(server, 300);
+  expect("the only server's role after 300 ticks", role_of(server), "leader");
+}
+
+SECTION(2, "One vote per term");
+
+TEST(a_server_votes_for_one_candidate_per_term) {
+  Server server = new_server();
+  expect("whether S1 votes for the first candidate of term 1", grants(server, 2, 1), true);
+  expect("whether S1 also votes for a second candidate", grants(server, 3, 1), false);
+  expect("whether S1 repeats its vote for the first one", grants(server, 2, 1), true);
+  expect("whether S1 votes for the second candidate in term 2", grants(server, 3, 2), true);
+}
+
+TEST(a_candidate_has_already_voted_for_itself) {
+  Server server = new_server();
+  server.start_election();
+  expect("whether a candidate votes for a rival in its term", grants(server, 2, 1), false);
+}
+
+TEST(only_a_granted_vote_resets_the_timer) {
+  Server server = new_server();
+  grants(server, 2, 1);
+  for (int i = 0; i < 4; ++i) {
+    expect("what S1 sends 100 ticks after a vote", summary(tick(server, 100)), "no message");
+    grants(server, 2, 1);
+  }
+  std::size_t requests = 0;
+  for (int i = 0; i < 3; ++i) {
+    grants(server, 3, 1);
+    requests += tick(server, 100).size();
+  }
+  expect("whether S1 times out while it only denies votes", requests > 0, true);
+}
+
+SECTION(2, "Counting votes");
+
+TEST(a_candidate_needs_the_votes_of_a_majority) {
+  for (const Ids& voters : {Ids{1, 2, 3, 4}, Ids{1, 2, 3, 4, 5}}) {
+    const std::string of_all = " of " + Value(voters.size()).text + " votes";
+    Server server = new_server(voters);
+    server.start_election();
+    vote_for(server, 2);
+    expect("S1's role with 2" + of_all, role_of(server), "candidate");
+    vote_for(server, 2);
+    expect("S1's role after S2's vote arrives twice", role_of(server), "candidate");
+    deliver(server, 3, 1, RequestVoteReply{.vote_granted = false});
+    expect("S1's role after S3 denies its vote", role_of(server), "candidate");
+    vote_for(server, 4);
+    expect("S1's role with 3" + of_all, role_of(server), "leader");
+    expect("the leader that S1 knows", server.leader, 1);
+    expect("what the leader sends after a late vote", summary(vote_for(server, 3)), "no message");
+  }
+}
+
+TEST(each_election_counts_its_own_votes) {
+  Server server = new_server({1, 2, 3, 4, 5});
+  server.start_election();
+  vote_for(server, 2);
+  server.start_election();
+  vote_for(server, 3);
+  expect("S1's role with S2's vote in term 1 and S3's in term 2", role_of(server), "candidate");
+}
+
+SECTION(2, "Heartbeats");
+
+TEST(a_leader_sends_heartbeats_at_once_and_then_regularly) {
+  Server server = new_server();
+  const char* heartbeats = "AppendEntries to S2, AppendEntries to S3";
+  expect("what a new leader sends", summary(elect(server)), heartbeats);
+  for (int i = 0; i < 3; ++i) {
+    expect("the ticks between two heartbeats", ticks_until_it_sends(server), 50);
+    expect("what the leader sends then", summary(server.outbox), heartbeats);
+  }
+}
+
+TEST(heartbeats_keep_a_follower_from_starting_an_election) {
+  Server server = new_server();
+  for (int i = 0; i < 10; ++i) {
+    deliver(server, 2, 1, AppendEntries{});
+    expect("what S1 sends 100 ticks after a heartbeat", summary(tick(server, 100)), "no message");
+  }
+  expect("the leader that S1 knows", server.leader, 2);
+}
+
+TEST(a_candidate_follows_the_winner_of_its_term) {
+  Server server = new_server();
+  server.start_election();
+  deliver(server, 2, 1, AppendEntries{});
+  expect("a candidate's role after a heartbeat of its term", role_of(server), "follower");
+  vote_for(server, 3);
+  expect("its role after a late vote", role_of(server), "follower");
+}
+
+SECTION(2, "Stale terms");
+
+TEST(a_higher_term_makes_a_leader_step_down) {
+  Server server = new_server();
+  elect(server);
+  deliver(server, 2, 5, AppendEntriesReply{});
+  expect("the leader's term after a reply with term 5", server.current_term, 5);
+  expect("its role", role_of(server), "follower");
+  expect("the leader that it knows", server.leader, "none");
+}
+
+TEST(a_request_with_a_lower_term_is_rejected) {
+  Server server = new_server();
+  deliver(server, 2, 5, AppendEntriesReply{});
+  expect("whether S1, in term 5, votes for a candidate of term 4", grants(server, 3, 4), false);
+  const Messages replies = deliver(server, 3, 4, AppendEntries{});
+  expect("S1's leader after a heartbeat of term 4", server.leader, "none");
+  expect("S1's reply to that heartbeat", summary(replies), "AppendEntriesReply to S3");
+  expect("the term in the reply", replies[0].term, 5);
+}
+
+TEST(a_vote_from_a_lower_term_does_not_count) {
+  Server server = new_server();
+  server.start_election();
+  server.start_election();
+  deliver(server, 2, 1, RequestVoteReply{.vote_granted = true});
+  expect("S1's role in term 2 after a vote from term 1", role_of(server), "candidate");
+}
+
+SECTION(2, "Split votes and randomized timeouts");
+
+TEST(each_election_has_a_new_random_timeout) {
+  Server server = new_server();
+  std::set<unsigned> timeouts;
+  for (int i = 0; i < 20; ++i) {
+    const unsigned ticks = ticks_until_it_sends(server);
+    expect_between("the ticks of an election timeout", ticks, 150, 300);
+    timeouts.insert(ticks);
+  }
+  expect_between("the number of different timeouts in 20 elections", timeouts.size(), 10, 20);
+}
+
+SECTION(2, "The whole program");
+
+TEST(five_servers_replace_two_leaders_but_not_a_third) {
+  Cluster cluster({1, 2, 3, 4, 5});
+  for (int crashes = 1; crashes <= 3; ++crashes) {
+    cluster.down.insert(*cluster.leaders().begin());
+    cluster.tick(1000);
+    expect("the number of leaders after crash " + Value(crashes).text, cluster.leaders().size(),
+           crashes < 3 ? 1 : 0);
+  }
+}
+
+#if CHAPTER == 2
+PROGRAM_TEST(main_replaces_a_crashed_leader) {
+  const std::string output = run_main();
+  expect_part("the output of main.cpp", output, "crashes");
+  expect_part("its output after the crash", output.substr(output.find("crashes")), "is elected");
+}
+#endif
+
+}  // namespace chapter_tests

@@ -1,0 +1,106 @@
+#pragma once
+// A tiny test framework. A test is a function that stops at its first unmet expectation.
+
+#include <concepts>
+#include <cstddef>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace chapter_tests {
+
+// The part of the book that a test is about.
+struct Section {
+  int chapter = 0;
+  const char* heading = "";
+};
+
+struct Test {
+  Section section;
+  const char* name;
+  const char* file;
+  int line;
+  bool runs_programs;
+  void (*run)();
+};
+
+inline Section current_section;
+inline std::vector<Test> all_tests;
+
+inline bool start_section(int chapter, const char* heading) {
+  current_section = {chapter, heading};
+  return true;
+}
+
+inline bool add_test(const char* name, const char* file, int line, bool programs, void (*run)()) {
+  all_tests.push_back({current_section, name, file, line, programs, run});
+  return true;
+}
+
+#define PASTE(a, b) a##b
+#define NUMBERED(prefix, number) PASTE(prefix, number)
+#define DEFINE_TEST(name, programs)                                                \
+  inline void name();                                                              \
+  static const bool added_##name = add_test(#name, __FILE__, __LINE__, programs, name); \
+  inline void name()
+
+// The tests that follow are about this heading of this chapter.
+#define SECTION(chapter, heading) \
+  static const bool NUMBERED(section_, __COUNTER__) = start_section(chapter, heading)
+
+// A TEST calls the code in the headers. A PROGRAM_TEST starts the compiled programs.
+#define TEST(name) DEFINE_TEST(name, false)
+#define PROGRAM_TEST(name) DEFINE_TEST(name, true)
+
+// Anything that a test compares, as the text that a report shows.
+struct Value {
+  std::string text;
+
+  // NOLINTBEGIN(google-explicit-constructor): expect() takes any of these
+  Value(const char* value) : text(value) {}
+  Value(const std::string& value) : text(value) {}
+  Value(bool value) : text(value ? "yes" : "no") {}
+  Value(std::integral auto value) : text(std::to_string(value)) {}
+  Value(const std::set<unsigned>& ids) : text("{") {
+    for (const unsigned id : ids) text += " " + std::to_string(id);
+    text += " }";
+  }
+  template <class T>
+  Value(const std::optional<T>& value) : text(value ? Value(*value).text : "none") {}
+  // NOLINTEND(google-explicit-constructor)
+};
+
+struct Failure {
+  std::string checked;
+  std::string expected;
+  std::string got;
+};
+
+[[noreturn]] inline void fail(const Value& checked, const Value& expected, const Value& got) {
+  throw Failure{checked.text, expected.text, got.text};
+}
+
+inline void expect(const Value& checked, const Value& got, const Value& expected) {
+  if (got.text != expected.text) fail(checked, expected, got);
+}
+
+// The wording after a prefix such as "error:" is up to the program.
+inline void expect_prefix(const Value& checked, const std::string& got, const std::string& prefix) {
+  if (!got.starts_with(prefix)) fail(checked, prefix + "...", got);
+}
+
+inline bool has(const std::string& text, const std::string& part) {
+  return text.find(part) != std::string::npos;
+}
+
+inline void expect_part(const Value& checked, const std::string& got, const std::string& part) {
+  if (!has(got, part)) fail(checked, "..." + part + "...", got);
+}
+
+inline void expect_between(const Value& checked, std::size_t got, std::size_t min,
+                           std::size_t max) {
+  if (got < min || got > max) fail(checked, Value(min).text + " to " + Value(max).text, got);
+}
+
+}  // namespace chapter_tests

@@ -1,0 +1,179 @@
+#pragma once
+// Runs each test in a process of its own, so that a crash or an endless loop gets a report too.
+
+#include <fcntl.h>
+#include <sys/resource.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <array>
+#include <csignal>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+#include <exception>
+#include <new>
+
+#include "framework.h"
+
+namespace chapter_tests {
+
+constexpr int cpu_seconds = 5;      // for each process; a test needs a small fraction of this
+constexpr int failure_status = 77;  // of a test that has written its own report
+
+// How long we wait for a program. Other work on the machine doesn't count against the CPU limit,
+// but it does count here, so this is generous.
+inline int timeout_seconds() {
+  const char* setting = std::getenv("RAFT_VERIFY_TIMEOUT");
+  return setting != nullptr ? static_cast<int>(std::strtol(setting, nullptr, 10)) : 20;
+}
+
+// Counts naps instead of reading a clock, so a busy or suspended machine gets more time.
+struct Timeout {
+  int naps_left = 200 * timeout_seconds();
+
+  bool nap() {
+    usleep(5000);
+    return --naps_left > 0;
+  }
+};
+
+inline std::string read_file(const std::string& name) {
+  std::string text;
+  const int file = open(name.c_str(), O_RDONLY);
+  std::array<char, 65536> buffer{};
+  const ssize_t count = read(file, buffer.data(), buffer.size());
+  if (count > 0) text.assign(buffer.data(), static_cast<std::size_t>(count));
+  close(file);
+  return text;
+}
+
+inline void write_file(const std::string& name, const std::string& text) {
+  const int file = open(name.c_str(), O_WRONLY | O_CREAT | O_TRUNC, 0600);
+  const bool written = write(file, text.data(), text.size()) == static_cast<ssize_t>(text.size());
+  close(file);
+  if (!written) fail("the test's own file " + name, "it can be written", std::strerror(errno));
+}
+
+inline void redirect(int descriptor, const std::string& name, int flags) {
+  const int file = open(name.c_str(), flags, 0600);
+  dup2(file, descriptor);
+  close(file);
+}
+
+// The end of a long text, with its lines indented to fit a report.
+inline std::string excerpt(std::string text) {
+  while (text.ends_with('\n')) text.pop_back();
+  if (text.empty()) return "(empty)";
+  if (text.size() > 900) text = "..." + text.substr(text.size() - 900);
+  std::string shown;
+  for (const char c : text) {
+    if (c == '\n') {
+      shown += "\n            ";
+    } else {
+      shown += static_cast<unsigned char>(c) < ' ' && c != '\t' ? '?' : c;
+    }
+  }
+  return shown;
+}
+
+// Why a process ended, from its wait status and its error output.
+inline std::string describe_end(int status, const std::string& errors) {
+  const std::string printed = errors.empty() ? "" : ", after it printed:\n" + errors;
+  if (WIFEXITED(status)) return "an exit with status " + Value(WEXITSTATUS(status)).text + printed;
+  if (WTERMSIG(status) == SIGXCPU) {
+    return "an endless loop, stopped after " + Value(cpu_seconds).text + " seconds of CPU time";
+  }
+  if (has(errors, "bad_alloc")) return "no memory left: an endless loop, or a negative size";
+  if (has(errors, "< this->size()")) return "a crash: an index is out of range";
+  if (has(errors, "_M_is_engaged()")) return "a crash: * or -> on an empty std::optional";
+  if (has(errors, "!this->empty()")) return "a crash: front() or back() of an empty container";
+  if (has(errors, "map::at")) return "a crash: at() with a key that is not in the map";
+  if (WTERMSIG(status) == SIGSEGV) return "a crash: a bad pointer, or endless recursion" + printed;
+  return std::string("a crash (") + strsignal(WTERMSIG(status)) + ")" + printed;
+}
+
+inline void print_failure(const Test& test, const Failure& failure) {
+  std::string name = test.name;
+  for (char& c : name) c = c == '_' ? ' ' : c;
+  std::printf("\nFAILED: %s\n", name.c_str());
+  std::printf("  Checked:  %s\n", excerpt(failure.checked).c_str());
+  std::printf("  Expected: %s\n", excerpt(failure.expected).c_str());
+  std::printf("  Got:      %s\n", excerpt(failure.got).c_str());
+  std::printf("  Test:     %s:%d\n", test.file, test.line);
+  const std::string page = "CHAPTER_" + Value(test.section.chapter).text;  // the script sets it
+  const char* path = std::getenv(page.c_str());
+  std::printf("  Reread:   \"%s\" in %s\n", test.section.heading, path != nullptr ? path : "");
+  std::fflush(stdout);
+}
+
+// Each test has an empty directory. The programs that it starts inherit its limits.
+[[noreturn]] inline void run_in_child(const Test& test) {
+  if (mkdir(test.name, 0700) != 0 || chdir(test.name) != 0) _exit(1);
+  redirect(STDERR_FILENO, "errors", O_WRONLY | O_CREAT);
+  const int report = dup(STDOUT_FILENO);
+  redirect(STDOUT_FILENO, "/dev/null", O_WRONLY);  // the code under test may print
+  const rlimit cpu{cpu_seconds, cpu_seconds + 1};
+  const rlimit memory{rlim_t{1} << 30, rlim_t{1} << 30};
+  setrlimit(RLIMIT_CPU, &cpu);
+  setrlimit(RLIMIT_AS, &memory);
+  std::signal(SIGPIPE, SIG_IGN);
+  try {
+    test.run();
+  } catch (const Failure& failure) {
+    std::fflush(stdout);
+    dup2(report, STDOUT_FILENO);
+    print_failure(test, failure);
+    _exit(failure_status);
+  }
+  write_file("passed", "yes");  // the code under test could also exit with status 0
+  _exit(0);
+}
+
+inline bool passes(const Test& test) {
+  static const pid_t script = getppid();
+  std::fflush(stdout);
+  const pid_t child = fork();
+  if (child == 0) run_in_child(test);
+
+  Timeout timeout;
+  timeout.naps_left *= test.runs_programs ? 10 : 2;
+  int status = 0;
+  while (child > 0 && waitpid(child, &status, WNOHANG) == 0) {
+    if (getppid() != script) kill(-getpid(), SIGKILL);  // the script was killed; end our group
+    if (timeout.nap()) continue;
+    kill(child, SIGKILL);
+    waitpid(child, &status, 0);
+    print_failure(test, {"whether the code returns", "it returns", "a hang: it is still waiting"});
+    return false;
+  }
+  const std::string directory = test.name;
+  if (read_file(directory + "/passed") == "yes") return true;
+  if (WIFEXITED(status) && WEXITSTATUS(status) == failure_status) return false;
+  const std::string end = describe_end(status, read_file(directory + "/errors"));
+  print_failure(test, {"whether the code returns", "it returns", end});
+  return false;
+}
+
+// Stops at the first failure, because one mistake usually fails many tests.
+inline bool chapter_passes(int chapter, bool programs) {
+  for (const Test& test : all_tests) {
+    if (test.section.chapter != chapter || test.runs_programs != programs) continue;
+    if (!passes(test)) return false;
+  }
+  return true;
+}
+
+inline bool run_tests(int last_chapter, bool programs) {
+  for (int chapter = 2; chapter < last_chapter; ++chapter) {
+    if (chapter_passes(chapter, programs)) continue;
+    std::printf("That test is from chapter %d. If it used to pass, a later edit broke it.\n",
+                chapter);
+    chapter_passes(last_chapter, programs);  // may point to that edit
+    return false;
+  }
+  return chapter_passes(last_chapter, programs);
+}
+
+}  // namespace chapter_tests

@@ -1,0 +1,91 @@
+#pragma once
+// Chapter 4: the election restriction, the commit check and persistence.
+
+#include "programs.h"
+#include "servers.h"
+
+namespace chapter_tests {
+
+SECTION(4, "The election restriction");
+
+TEST(a_candidate_describes_the_end_of_its_log) {
+  Server server = server_with({1, 1, 2});
+  server.start_election();
+  const auto request = sent_to<RequestVote>(2, server.outbox);
+  expect("last_log_index for the log 1 1 2", request.last_log_index, 3);
+  expect("last_log_term for the log 1 1 2", request.last_log_term, 2);
+}
+
+inline void expect_vote(Index index, Term term, bool expected) {
+  Server server = server_with({1, 2, 2});
+  const RequestVote request{.last_log_index = index, .last_log_term = term};
+  expect("whether a server with the log 1 2 2 votes for a candidate whose last entry has index " +
+             Value(index).text + " and term " + Value(term).text,
+         grants(server, 2, 5, request), expected);
+}
+
+TEST(a_server_votes_only_for_a_log_that_is_as_up_to_date) {
+  expect_vote(9, 1, false);
+  expect_vote(2, 2, false);
+  expect_vote(3, 2, true);
+  expect_vote(4, 2, true);
+  expect_vote(1, 3, true);
+}
+
+SECTION(4, "The no-op entry");
+
+TEST(a_new_leader_appends_a_no_op) {
+  Server server = server_with({1});
+  const Messages sent = elect(server);
+  expect("the terms in the log of term 2's new leader", terms_of(server), "1 2");
+  expect("whether the new entry has no command", server.log.back().command.empty(), true);
+  expect("the entries in its first request", sent_to<AppendEntries>(2, sent).entries.size(), 1);
+}
+
+#if CHAPTER == 4
+PROGRAM_TEST(main_does_not_apply_the_no_op) {
+  expect("how often main.cpp applies entry 1", count_in(run_main(), "applies entry 1,"), 0);
+}
+#endif
+
+SECTION(4, "The commit check");
+
+TEST(an_entry_of_an_earlier_term_is_committed_only_by_a_new_one) {
+  Server server = server_with({1, 2});
+  elect(server);
+  acknowledge(server, 2, 2);
+  expect("the commit index in term 3 when a majority has an entry of term 2", server.commit_index,
+         0);
+  acknowledge(server, 2, 3);
+  expect("the commit index when a majority has the no-op too", server.commit_index, 3);
+}
+
+SECTION(4, "Persistent and volatile state");
+
+inline Server restarted(const Server& server) {
+  Server fresh = new_server();
+  fresh.restore(server.persistent_state());
+  return fresh;
+}
+
+TEST(a_restart_keeps_the_term_the_vote_and_the_log) {
+  Server before = server_with({1, 2});
+  const RequestVote request{.last_log_index = 2, .last_log_term = 2};
+  grants(before, 2, 3, request);
+  Server after = restarted(before);
+  expect("the term after a restart", after.current_term, 3);
+  expect("the terms in the log after a restart", terms_of(after), "1 2");
+  expect("whether it votes for a second candidate in term 3", grants(after, 3, 3, request), false);
+}
+
+#if CHAPTER == 4
+SECTION(4, "Persist before sending");
+
+PROGRAM_TEST(main_restarts_a_server_from_its_disk) {
+  const std::string output = run_main();
+  expect_part("the output of main.cpp", output, "restarts");
+  expect_part("its output after the restart", output.substr(output.find("restarts")), "Ada: ok");
+}
+#endif
+
+}  // namespace chapter_tests

@@ -1,0 +1,159 @@
+#pragma once
+// Chapter 12: TLS, authenticated peers and permissions.
+
+#include "live_cluster.h"
+
+namespace chapter_tests {
+
+inline const std::string denied = "error: permission denied";
+
+// Alice may use the keys that start with safe/, and sends the following requests.
+inline Database database_for_alice(const Ids& voters = {1}) {
+  Database database(voters);
+  for (const char* command : {"may/alice=safe/", "secret=1"}) database.ask(command);
+  database.user = "alice";
+  return database;
+}
+
+SECTION(12, "TLS in the server");
+
+PROGRAM_TEST(the_server_ignores_a_caller_without_tls) {
+  LiveCluster cluster;
+  cluster.start_alone();
+  expect("whether the server gives its status without TLS",
+         has(cluster.ask_without_tls(1, "status"), "leader"), false);
+  cluster.await("status", "is the leader");
+}
+
+PROGRAM_TEST(the_server_rejects_a_certificate_from_another_ca) {
+  LiveCluster cluster;
+  cluster.start_alone();
+  const std::string real_ca = read_file("certs/ca.crt");
+  unlink("certs");
+  certify({"root"});
+  write_file("certs/ca.crt", read_file("certs/ca.crt") + real_ca);  // the client accepts both
+  expect("whether a homemade certificate for root gets the status",
+         has(cluster.ask(1, "status"), "is the leader"), false);
+}
+
+PROGRAM_TEST(other_accounts_cannot_read_the_data_file) {
+  LiveCluster cluster;
+  umask(022);
+  cluster.start(1);
+  cluster.await("status", "S1 ");
+  struct stat file = {};
+  stat(data_file.c_str(), &file);
+  expect("whether only its owner can read " + data_file, (file.st_mode & 0777) == 0600, true);
+}
+
+SECTION(12, "TLS in the client");
+
+PROGRAM_TEST(the_client_checks_the_name_of_the_server) {
+  LiveCluster cluster;
+  cluster.start_alone();
+  set_address(2, cluster.ports[1]);
+  expect("whether the client accepts S1 at S2's address",
+         has(cluster.ask(2, "status"), "is the leader"), false);
+}
+
+SECTION(12, "Authenticating peers");
+
+TEST(a_message_must_come_from_the_server_that_it_names) {
+  Database database;
+  const std::string forged = "raft 2 1 99 AppendEntries 0 0 0";
+  for (const std::string sender : {"root", "S3"}) {
+    expect_prefix("the response when " + sender + " sends a message in S2's name",
+                  database.ask_as(sender, forged), "error:");
+  }
+  expect("S1's term after those messages", database.raft(1).current_term, 1);
+}
+
+PROGRAM_TEST(the_server_knows_each_caller_by_its_certificate) {
+  LiveCluster cluster;
+  cluster.start_alone();
+  cluster.await("raft 2 1 99 AppendEntries 0 0 0", "error:");
+  cluster.await("status", "is the leader in term 1,");
+  cluster.await("x=1", "ok");
+  setenv("RAFT_USER", "alice", 1);
+  cluster.await("x=2", denied);
+}
+
+SECTION(12, "Users and roles");
+
+TEST(a_user_may_use_only_the_keys_with_their_prefix) {
+  Database database = database_for_alice();
+  database.expect_response("safe/x=1", "ok");
+  database.expect_response("secret=2", denied);
+  database.expect_response("may/alice=s", denied);
+  database.user = "bob";
+  database.expect_response("safe/x=2", denied);
+}
+
+SECTION(12, "Required permissions");
+
+TEST(every_key_in_a_command_is_checked) {
+  Database database = database_for_alice();
+  for (const char* command :
+       {"del secret", "book 7A Alice", "cas secret 1 2", "add secret 1", "list s",
+        "if secret 2 safe/x=1", "if safe/x 0 secret=2", "if safe/x 0 get secret", "expire 1 0"}) {
+    database.expect_response(command, denied);
+  }
+  database.expect_response("if safe/x 0 add safe/n 1", "1");
+  database.expect_response("list safe/", "safe/n=1");
+}
+
+SECTION(12, "Authorization at apply time");
+
+TEST(a_command_is_checked_when_it_is_applied) {
+  Database database = database_for_alice({1, 2, 3});
+  database.user = "root";
+  database.send("del may/alice");
+  database.user = "alice";
+  expect("Alice's write, which follows the revocation in the log", database.ask("safe/x=1"), denied);
+}
+
+TEST(a_session_belongs_to_its_user_even_after_a_snapshot) {
+  Database database = database_for_alice();
+  database.s(1).snapshot_interval = 1;
+  database.expect_response("open session", "session 1 is open");
+  database.expect_response("1#1 secret=2", denied);
+  database.expect_response("1#2 add safe/n 5", "5");
+  database.restart_and_elect();
+  database.expect_response("1#2 add safe/n 5", "5");
+  database.user = "bob";
+  database.expect_response("1#2 add safe/n 5", denied);
+}
+
+SECTION(12, "Naming the user");
+
+TEST(only_root_controls_the_cluster) {
+  Database database = database_for_alice({1, 2, 3});
+  for (const char* request : {"transfer 2", "voters 1 2", "1#1 voters 1 2"}) {
+    database.expect_response(request, denied);
+  }
+  database.expect_response("root\tsecret=2", "error:");
+}
+
+SECTION(12, "Reads and watches");
+
+TEST(a_read_needs_permission) {
+  Database database = database_for_alice();
+  database.expect_response("get secret", denied);
+  database.expect_response("get safe/x", "nothing");
+}
+
+TEST(a_watch_needs_permission_for_as_long_as_it_waits) {
+  Database database = database_for_alice();
+  database.ask("safe/x=1");
+  const ClientId forbidden = database.send("watch secret 0");
+  const ClientId allowed = database.send("watch safe/ 0");
+  const ClientId revoked = database.send("watch safe/ 3");
+  database.tick(1);
+  expect("Alice's watch of secret", database.responses[forbidden], denied);
+  expect("Alice's watch of safe/", database.responses[allowed], "safe/x=1 at revision 3");
+  for (const char* command : {"del may/alice", "safe/x=2"}) database.ask_as("root", command);
+  database.tick(1);
+  expect("her waiting watch after the revocation", database.responses[revoked], denied);
+}
+
+}  // namespace chapter_tests

@@ -1,0 +1,244 @@
+#pragma once
+// Chapter 11: revisions, watches and leases.
+
+#include "live_cluster.h"
+
+namespace chapter_tests {
+
+SECTION(11, "Revisions");
+
+TEST(each_change_gets_the_next_revision) {
+  Database database({1});
+  database.expect_response("x=1", "ok at revision 1");
+  database.expect_response("book 7A Ada", "ok at revision 2");
+  database.expect_response("book 7A Bob", "taken");
+  database.expect_response("add n 1", "1");
+  database.expect_response("cas 7A Ada Eve", "ok at revision 4");
+  database.expect_response("get x", "1 at revision 1");
+  database.expect_response("get n", "1 at revision 3");
+  database.expect_response("del x", "ok at revision 5");
+  database.expect_response("get x", "nothing at revision 0");
+}
+
+TEST(no_stored_word_looks_like_a_status) {
+  Database database({1});
+  database.ask("grant 5");
+  for (const char* command : {"x=unknown:", "rejected:=1", "book x error:", "lease 1 x=compacted:",
+                              "cas x nothing unknown:", "add rejected: 1"}) {
+    database.expect_response(command, "error:");
+  }
+  database.expect_response("host:port=a:1", "ok at revision 1");
+}
+
+SECTION(11, "Conditional writes");
+
+TEST(a_condition_compares_the_revision) {
+  Database database({1});
+  database.expect_response("if x 0 x=1", "ok at revision 1");
+  database.expect_response("if x 0 x=2", "failed");
+  database.expect_response("if x 1 if y 1 x=2", "failed");
+  database.expect_response("if x 1 if y 0 del x", "ok at revision 2");
+}
+
+TEST(a_mistake_behind_a_condition_never_reaches_the_log) {
+  Database database({1});
+  for (const char* command : {"if x 0 x+=1", "if x 0 if y 0 book x nothing", "lease 1 x=nothing",
+                              "if x 0 book x Ada Lovelace"}) {
+    database.expect_response(command, "error:");
+  }
+  expect("the last index after these requests", database.raft(1).last_index(), 1);
+}
+
+SECTION(11, "Watches");
+
+TEST(the_history_gives_the_next_change_with_a_prefix) {
+  Store store;
+  for (const char* command : {"seat/1=Ada", "x=1", "del seat/1"}) store.apply(command);
+  expect("the change to seat/ after revision 0", store.next_change("seat/", 0),
+         "seat/1=Ada at revision 1");
+  expect("the change after revision 1", store.next_change("seat/", 1),
+         "seat/1 deleted at revision 3");
+  expect("the change after revision 3", store.next_change("seat/", 3), "none");
+  expect("the change after a future revision", store.next_change("seat/", 9), "none");
+}
+
+SECTION(11, "Compacting the history");
+
+TEST(a_client_learns_that_it_has_missed_changes) {
+  Store store;
+  store.history_limit = 2;
+  for (const char* command : {"x=1", "x=2", "x=3"}) store.apply(command);
+  expect_prefix("the change after revision 0, when the history has only 2 and 3",
+                store.next_change("x", 0).value_or("none"), "compacted:");
+  expect("the change after revision 1", store.next_change("x", 1), "x=2 at revision 2");
+}
+
+TEST(a_listing_has_the_keys_with_a_prefix_and_the_revision) {
+  Database database({1});
+  for (const char* command : {"seat/2=Bob", "seat/1=Ada", "a=1", "x=1"}) database.ask(command);
+  database.expect_response("list seat/", "seat/1=Ada seat/2=Bob at revision 4");
+  database.expect_response("list y", "nothing at revision 4");
+}
+
+SECTION(11, "Waiting for a change");
+
+TEST(a_watch_waits_for_a_change_even_on_a_follower) {
+  Database database;
+  const ClientId client = database.send("watch x 0", 2);
+  database.ask("y=1");
+  database.tick(100);
+  expect("the response to \"watch x 0\" before x changes", database.responses[client],
+         "no response");
+  database.ask("x=1");
+  database.tick(60);
+  expect("the response after it changes", database.responses[client], "x=1 at revision 2");
+}
+
+TEST(a_waiting_watch_moves_past_other_keys) {
+  Database database({1});
+  database.s(1).store.history_limit = 2;
+  const ClientId client = database.send("watch locker 0");
+  for (int i = 0; i < 5; ++i) {
+    database.ask("add coats 1");
+    database.tick(1);
+  }
+  database.tick(500);
+  expect("the response to a watch after 505 ticks and five changes to other keys",
+         database.responses[client], "nothing new at revision 5");
+}
+
+SECTION(11, "Serving watches");
+
+TEST(a_server_without_a_leader_rejects_a_watch) {
+  Database database;
+  database.expect_response("watch x", "error:");
+  database.restart(2);
+  database.expect_response("watch x 0", "rejected: no leader yet", 2);
+}
+
+TEST(a_session_keeps_no_listing) {
+  Database database({1});
+  for (const char* request : {"open session", "1#1 x=Ada"}) database.ask(request);
+  database.expect_response("1#2 list x", "x=Ada at revision 1");
+  database.expect_response("1#3 if x 1 list x", "x=Ada at revision 1");
+  expect("whether the sessions' snapshot has a listing",
+         has(database.s(1).sessions.snapshot(), "Ada"), false);
+  database.expect_response("1#4 list", "error:");
+}
+
+PROGRAM_TEST(the_server_responds_to_a_watch) {
+  LiveCluster cluster;
+  cluster.start_alone();
+  cluster.await("x=1", "ok");
+  cluster.await("watch x 0", "x=1 at revision 1");
+}
+
+SECTION(11, "Leases and locks");
+
+TEST(a_lease_takes_its_keys_with_it) {
+  Database database({1});
+  database.expect_response("lease 1 x=1", "no such lease");
+  database.expect_response("grant 5", "lease 1");
+  database.expect_response("lease 1 x=1", "ok at revision 1");
+  for (const char* command : {"lease 1 y=1", "y=2", "lease 1 z=1", "del z", "z=2"}) {
+    database.ask(command);
+  }
+  database.expect_response("expire 1 0", "ok");
+  database.expect_response("get x", "nothing");
+  expect("y, which was rewritten without the lease", database.ask("get y"), "2 at revision 3");
+  expect("z, which was deleted and rewritten", database.ask("get z"), "2 at revision 6");
+  database.expect_response("renew 1", "no such lease");
+  database.expect_response("grant 5", "lease 2");
+}
+
+TEST(a_malformed_command_changes_nothing) {
+  Store store;
+  for (const char* command : {"grant 5", "lease 1 x=1"}) store.apply(command);
+  const std::string before = store.snapshot();
+  const std::string commands =
+      ",if,if x,if x 1,if x one y=1,if x -1 y=1,if x 1 nonsense,grant,grant 0,grant 86401,"
+      "grant 5 5,grant five,lease,lease 1,lease 1 x,lease 1 x=,lease 1 =1,lease 1 x=1 2,"
+      "lease 1 del x,lease x=1,renew,renew 1 1,expire 1,expire 1 0 0,list,list a b";
+  for (Reader in{commands}; in.more();) {
+    const std::string command(in.word(","));
+    expect_prefix("the result of \"" + command + "\"", store.apply(command), "error:");
+    expect("the store's snapshot after \"" + command + "\"", store.snapshot(), before);
+  }
+}
+
+SECTION(11, "Lease expiry");
+
+inline std::string holder(Database& database, ServerId id = 1) {
+  return without_revision(database.s(id).store.get("lock"));
+}
+
+TEST(a_lease_expires_just_after_its_ttl) {
+  Database database({1});
+  for (const char* command : {"grant 1", "lease 1 lock=Ada"}) database.ask(command);
+  database.tick(700);
+  database.expect_response("renew 1", "ok");
+  database.tick(1000);
+  expect("the lock 1000 ticks after its lease of 1 second is renewed", holder(database), "Ada");
+  database.tick(10);
+  expect("the lock 10 ticks later", holder(database), "nothing");
+}
+
+TEST(an_expiry_is_proposed_once) {
+  Database database;
+  database.ask("grant 1");
+  database.tick(990);
+  database.down = {2, 3};
+  database.tick(100);
+  expect("the uncommitted entries 90 ticks after a lease times out",
+         database.raft(1).last_index() - database.raft(1).commit_index, 1);
+}
+
+SECTION(11, "Two ways to expire too early");
+
+TEST(a_renewal_defeats_an_expiry_that_follows_it) {
+  Store store;
+  for (const char* command : {"grant 5", "lease 1 lock=Ada", "renew 1"}) store.apply(command);
+  expect("the result of \"expire 1 0\" after a renewal", store.apply("expire 1 0"), "failed");
+  expect("the lock", store.get("lock"), "Ada at revision 1");
+}
+
+TEST(a_new_leader_gives_each_lease_its_whole_ttl) {
+  Database database;
+  for (const char* command : {"grant 1", "lease 1 lock=Ada"}) database.ask(command);
+  for (const ServerId next : {2U, 1U}) {
+    database.tick(700);
+    database.ask("transfer " + Value(next).text, 3 - next);
+  }
+  database.tick(900);
+  expect("the lock 900 ticks after a change of leader, with a TTL of 1000", holder(database), "Ada");
+  database.tick(200);
+  expect("the lock 200 ticks later", holder(database), "nothing");
+}
+
+SECTION(11, "The whole program");
+
+TEST(revisions_history_and_leases_survive_a_snapshot) {
+  Store store;
+  Store other;
+  for (const char* command : {"grant 5", "grant 5", "expire 2 0", "lease 1 x=1", "renew 1", "y=2"}) {
+    store.apply(command);
+  }
+  for (const char* command : {"grant 9", "lease 1 y=0"}) other.apply(command);
+  const std::string snapshot = store.snapshot();
+  Reader in{snapshot};
+  other.restore(in);
+  expect("the restored history", other.next_change("x", 0), "x=1 at revision 1");
+  for (const std::string command : {"get x", "z=1", "grant 5", "expire 1 1", "get x", "get y"}) {
+    expect("the restored store's result for " + command, other.apply(command), store.apply(command));
+  }
+}
+
+PROGRAM_TEST(the_server_leaves_the_file_of_chapter_10_alone) {
+  LiveCluster cluster;
+  cluster.start(1);
+  cluster.await("status", "S1 ");
+  expect("whether ./server 1 creates service1.data", access("service1.data", F_OK) == 0, true);
+  expect("whether it creates server1.data", access("server1.data", F_OK) == 0, false);
+}
+
+}  // namespace chapter_tests
