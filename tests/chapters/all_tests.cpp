@@ -1,12 +1,15 @@
-// The tests of chapters 2 to CHAPTER, as one program. The script `run` compiles and starts it.
+// The tests of chapters 2 to CHAPTER. The script `run` compiles and starts them.
+//
+// They are compiled into the reader's own program, because compiling its headers a second time
+// would take almost twice as long. It comes first, so that its errors are reported first.
 
-// The reader's files come first, so that their errors are the first that the compiler reports.
+// NOLINTBEGIN(bugprone-suspicious-include)
 #if CHAPTER >= 6
-#include "replica.h"
-#include "storage.h"
+#include "server.cpp"
 #else
-#include "raft.h"
+#include "main.cpp"
 #endif
+// NOLINTEND(bugprone-suspicious-include)
 
 #include "runner.h"
 
@@ -47,11 +50,5 @@
 #endif
 // clang-format on
 
-// The script runs the tests of the headers first, and compiles the programs only if those pass.
-int main(int argc, char** argv) {
-  const bool programs = argc > 1 && std::string(argv[1]) == "programs";
-  if (!chapter_tests::run_tests(CHAPTER, programs)) return 1;
-  if (programs) {
-    std::printf("All %zu tests of chapter %d passed.\n", chapter_tests::all_tests.size(), CHAPTER);
-  }
-}
+// This runs before the reader's main, and returns only if the program was not started as the tests.
+static const bool runs_as_program = chapter_tests::run_tests_if_asked(CHAPTER);

@@ -71,15 +71,8 @@ struct Value {
   // NOLINTEND(google-explicit-constructor)
 };
 
-struct Failure {
-  std::string checked;
-  std::string expected;
-  std::string got;
-};
-
-[[noreturn]] inline void fail(const Value& checked, const Value& expected, const Value& got) {
-  throw Failure{checked.text, expected.text, got.text};
-}
+// Reports the failure and ends the test's process. It is defined in runner.h.
+[[noreturn]] inline void fail(const Value& checked, const Value& expected, const Value& got);
 
 inline void expect(const Value& checked, const Value& got, const Value& expected) {
   if (got.text != expected.text) fail(checked, expected, got);

@@ -1,6 +1,8 @@
 #pragma once
 // Starts the reader's compiled programs. The script puts them in the test directory's parent.
 
+#include <utility>
+
 #include "runner.h"
 
 namespace chapter_tests {
@@ -24,7 +26,10 @@ struct Process {
     arguments.push_back(nullptr);
     pid = fork();
     if (pid < 0) fail("whether " + command + " can start", true, std::strerror(errno));
-    if (pid > 0) return;
+    if (pid > 0) {
+      started_programs.insert(static_cast<unsigned>(pid));
+      return;
+    }
     redirect(STDIN_FILENO, files + ".in", O_RDONLY);
     redirect(STDOUT_FILENO, files + ".out", O_WRONLY | O_CREAT);
     redirect(STDERR_FILENO, files + ".err", O_WRONLY | O_CREAT);
@@ -41,13 +46,16 @@ struct Process {
     if (pid == 0) return;
     kill(pid, SIGKILL);
     waitpid(pid, &status, 0);
+    forget();
   }
+
+  void forget() { started_programs.erase(static_cast<unsigned>(std::exchange(pid, 0))); }
 
   std::string output() const { return read_file(files + ".out"); }
   std::string errors() const { return read_file(files + ".err"); }
 
   bool is_running() {
-    if (pid != 0 && waitpid(pid, &status, WNOHANG) != 0) pid = 0;
+    if (pid != 0 && waitpid(pid, &status, WNOHANG) != 0) forget();
     return pid != 0;
   }
 

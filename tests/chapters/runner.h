@@ -12,8 +12,6 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
-#include <exception>
-#include <new>
 
 #include "framework.h"
 
@@ -94,13 +92,14 @@ inline std::string describe_end(int status, const std::string& errors) {
   return std::string("a crash (") + strsignal(WTERMSIG(status)) + ")" + printed;
 }
 
-inline void print_failure(const Test& test, const Failure& failure) {
+inline void print_failure(const Test& test, const Value& checked, const Value& expected,
+ const Value& got) {
   std::string name = test.name;
   for (char& c : name) c = c == '_' ? ' ' : c;
   std::printf("\nFAILED: %s\n", name.c_str());
-  std::printf("  Checked:  %s\n", excerpt(failure.checked).c_str());
-  std::printf("  Expected: %s\n", excerpt(failure.expected).c_str());
-  std::printf("  Got:      %s\n", excerpt(failure.got).c_str());
+  std::printf("  Checked:  %s\n", excerpt(checked.text).c_str());
+  std::printf("  Expected: %s\n", excerpt(expected.text).c_str());
+  std::printf("  Got:      %s\n", excerpt(got.text).c_str());
   std::printf("  Test:     %s:%d\n", test.file, test.line);
   const std::string page = "CHAPTER_" + Value(test.section.chapter).text;  // the script sets it
   const char* path = std::getenv(page.c_str());
@@ -108,25 +107,35 @@ inline void print_failure(const Test& test, const Failure& failure) {
   std::fflush(stdout);
 }
 
+// In a test's process
+inline const Test* running_test = nullptr;
+inline int report_output = STDOUT_FILENO;
+inline std::set<unsigned> started_programs;  // their process IDs
+
+inline void fail(const Value& checked, const Value& expected, const Value& got) {
+  for (const unsigned program : started_programs) {
+    kill(static_cast<pid_t>(program), SIGKILL);
+    waitpid(static_cast<pid_t>(program), nullptr, 0);
+  }
+  std::fflush(stdout);
+  dup2(report_output, STDOUT_FILENO);
+  print_failure(*running_test, checked, expected, got);
+  _exit(failure_status);
+}
+
 // Each test has an empty directory. The programs that it starts inherit its limits.
 [[noreturn]] inline void run_in_child(const Test& test) {
   if (mkdir(test.name, 0700) != 0 || chdir(test.name) != 0) _exit(1);
   redirect(STDERR_FILENO, "errors", O_WRONLY | O_CREAT);
-  const int report = dup(STDOUT_FILENO);
+  running_test = &test;
+  report_output = dup(STDOUT_FILENO);
   redirect(STDOUT_FILENO, "/dev/null", O_WRONLY);  // the code under test may print
   const rlimit cpu{cpu_seconds, cpu_seconds + 1};
   const rlimit memory{rlim_t{1} << 30, rlim_t{1} << 30};
   setrlimit(RLIMIT_CPU, &cpu);
   setrlimit(RLIMIT_AS, &memory);
   std::signal(SIGPIPE, SIG_IGN);
-  try {
-    test.run();
-  } catch (const Failure& failure) {
-    std::fflush(stdout);
-    dup2(report, STDOUT_FILENO);
-    print_failure(test, failure);
-    _exit(failure_status);
-  }
+  test.run();
   write_file("passed", "yes");  // the code under test could also exit with status 0
   _exit(0);
 }
@@ -145,14 +154,14 @@ inline bool passes(const Test& test) {
     if (timeout.nap()) continue;
     kill(child, SIGKILL);
     waitpid(child, &status, 0);
-    print_failure(test, {"whether the code returns", "it returns", "a hang: it is still waiting"});
+    print_failure(test, "whether the code returns", "it returns", "a hang: it is still waiting");
     return false;
   }
   const std::string directory = test.name;
   if (read_file(directory + "/passed") == "yes") return true;
   if (WIFEXITED(status) && WEXITSTATUS(status) == failure_status) return false;
   const std::string end = describe_end(status, read_file(directory + "/errors"));
-  print_failure(test, {"whether the code returns", "it returns", end});
+  print_failure(test, "whether the code returns", "it returns", end);
   return false;
 }
 
@@ -174,6 +183,20 @@ inline bool run_tests(int last_chapter, bool programs) {
     return false;
   }
   return chapter_passes(last_chapter, programs);
+}
+
+// The script asks for the tests of the headers first, and then for those of the programs.
+inline bool run_tests_if_asked(int chapter) {
+  const char* request = std::getenv("RAFT_VERIFY_RUN");
+  if (request == nullptr) return true;
+  const bool programs = std::string(request) == "programs";
+  unsetenv("RAFT_VERIFY_RUN");  // the tests start this same file as the reader's program
+  const bool passed = run_tests(chapter, programs);
+  if (passed && programs) {
+    std::printf("All %zu tests of chapter %d passed.\n", all_tests.size(), chapter);
+  }
+  std::fflush(stdout);
+  _exit(passed ? 0 : 1);
 }
 
 }  // namespace chapter_tests

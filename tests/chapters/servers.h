@@ -5,8 +5,8 @@
 #include <utility>
 #include <variant>
 
-#include "framework.h"
 #include "raft.h"
+#include "runner.h"
 
 namespace chapter_tests {
 
