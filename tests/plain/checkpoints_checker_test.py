@@ -69,11 +69,18 @@ class Checker(unittest.TestCase):
             with self.subTest(chapter), self.assertRaisesRegex(PageError, message):
                 self.check(text.replace(old, new), chapter, only=[])
 
-    def test_a_draft_is_compiled_in_a_chapter_without_checkpoints(self) -> None:
-        text = (ROOT / "chapters/05-membership/chapter.md").read_text(encoding="utf-8")
-        with self.assertRaisesRegex(PageError, "(?s)does not compile.*typo"):
-            self.check(text.replace("configuration) --index;", "configuration) --typo;"),
-                       "05-membership")
+    def test_a_short_chapter_runs_its_checkpoints(self) -> None:
+        with self.assertRaisesRegex(PageError, "It printed:\ntaken"):
+            self.check(checkpoint("$ echo taken\nok"), "04-safety")
+
+    def test_a_checkpoint_can_copy_a_file_that_is_not_part_of_the_program(self) -> None:
+        self.check(COMPLETE + checkpoint("$ cp ../../chapters/05-membership/experiments.cpp ."))
+
+    def test_the_fuzzer_has_its_own_folder_beside_the_final_program(self) -> None:
+        session = ("$ basename $PWD\nfuzzer\n"
+                   "$ cmp ../database/raft.h ../../code/plain/performance/raft.h")
+        with self.assertRaisesRegex(PageError, "at least 3 checkpoints"):  # so that one passed
+            self.check(checkpoint(session), "14-testing")
 
     def test_a_reader_can_keep_the_same_files_from_chapter_2_to_12(self) -> None:
         files = None

@@ -6,11 +6,8 @@ docs/authoring.md has the rules that this checks.
 
 import argparse
 import re
-import subprocess
 import sys
-import tempfile
 import time
-from collections.abc import Iterator
 from pathlib import Path
 
 from cluster import ROOT, Cluster
@@ -18,9 +15,9 @@ from terminal import Terminal
 from typed_program import TypedProgram
 import plain_source  # typed_program has added docs/_ext to the path
 import reader_files
-from stored_blocks import Block, PageError, Prose, blocks, pieces
+from stored_blocks import Block, PageError, blocks
 
-CHAPTERS, WITH_CHECKPOINTS = range(2, 15), range(6, 14)
+CHAPTERS, SHORT_CHAPTERS, FUZZER_CHAPTER = range(2, 15), range(2, 5), 14
 MAX_LISTINGS, MIN_CHECKPOINTS = 3, 3
 # These only look, so they are repeated until the cluster has caught up, as a reader would do.
 OBSERVES = re.compile(r"(cat|cut|grep|head|ls|tail|wc) |.*\./ask S\S+ status\b")
@@ -42,7 +39,7 @@ def matches(shown, printed):
 
 
 class Reader:
-    """Works in my/database, and starts with the previous chapter's program and with `ask`."""
+    """Works in one folder, and starts with the previous chapter's program and with `ask`."""
 
     def __init__(self, program, directory, terminal, verbose):
         self.program, self.directory, self.terminal = program, directory, terminal
@@ -102,41 +99,35 @@ def follow(page, program, run_checkpoint):
     compare_with_finished(program)
 
 
-def places_to_compile(page: Path, program: TypedProgram) -> Iterator[int]:
-    """Types in a chapter. Stops at the end of each section that has a draft, and at the chapter's
-    end, with the line of the last listing."""
-    has_draft, line = False, 1
-    for piece in pieces(page.read_text(encoding="utf-8")):
-        if isinstance(piece, Block) and type_in(program, piece):
-            has_draft, line = has_draft or piece.name == "draft", piece.line
-        elif has_draft and isinstance(piece, Prose) and re.search(r"(?m)^## ", piece.text):
-            has_draft = False
-            yield line
+def follow_short_chapter(page, program, run_checkpoint):
+    """Chapters 2 to 4 are typed in whole before they run, so the limits don't apply."""
+    checkpoints = 0
+    for block in blocks(page.read_text(encoding="utf-8")):
+        type_in(program, block)
+        if block.name == "checkpoint":
+            checkpoints += 1
+            run_checkpoint(checkpoints, block)
     compare_with_finished(program)
-    yield line
 
 
-def check_without_checkpoints(page: Path, program: TypedProgram, compiles: bool) -> None:
-    with tempfile.TemporaryDirectory() as directory:
-        for line in places_to_compile(page, program):
-            if not compiles:
-                continue
-            program.save(Path(directory))
-            done = subprocess.run(["g++", "-std=c++20", "-fsyntax-only", "main.cpp"],
-                                  cwd=directory, capture_output=True, encoding="utf-8")
-            if done.returncode != 0:
-                raise PageError(line, f"the program so far does not compile:\n{done.stderr}")
+def reader_folder(root: Path, chapter: int) -> Path:
+    """Chapter 14 has a folder of its own, beside the finished database."""
+    database = root / "my/database"
+    database.mkdir(parents=True)
+    if chapter != FUZZER_CHAPTER:
+        return database
+    TypedProgram("final", reader_files.finished_files("final")).save(database)
+    (fuzzer := root / "my/fuzzer").mkdir()
+    return fuzzer
 
 
 def check(page, options):
     number = page.parent.name.partition("-")[0]
     program = TypedProgram(reader_files.version_of(page))
-    if int(number) not in WITH_CHECKPOINTS:
-        return check_without_checkpoints(page, program, compiles=options.only is None)
+    follow_page = follow_short_chapter if int(number) in SHORT_CHAPTERS else follow
     with Cluster(program=None) as cluster:
-        directory = cluster.directory / "my/database"
-        directory.mkdir(parents=True)
-        for name in ("code", "learn"):
+        directory = reader_folder(cluster.directory, int(number))
+        for name in ("chapters", "code", "learn"):
             (cluster.directory / name).symlink_to(ROOT / name)
         if "cluster/ask" not in page.read_text(encoding="utf-8"):  # the chapter copies it itself
             (directory / "ask").symlink_to(plain_source.PLAIN / "cluster/ask")
@@ -147,7 +138,7 @@ def check(page, options):
                 if options.only is None or number in options.only:
                     reader.run_checkpoint(block)
 
-            follow(page, program, run_checkpoint)
+            follow_page(page, program, run_checkpoint)
             if options.only is None and (jobs := terminal.run("jobs -r")):
                 raise PageError(1, f"the chapter leaves servers running: {jobs}")
 

@@ -1,4 +1,4 @@
-// Tests chapter 4's Raft with random schedules.
+// Tests the raft.h in this folder with random schedules.
 //
 //     g++ -std=c++20 -O2 code/plain/testing/main.cpp -o fuzz && ./fuzz aimed 10000
 

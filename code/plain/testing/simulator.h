@@ -53,6 +53,7 @@ struct Simulator {
     perform(action);
 
     Server& raft = servers.at(action.server);
+    flush(raft);
     for (const Message& message : raft.outbox) {
       network[Link{message.from, message.to}].push_back(message);
     }
@@ -62,6 +63,11 @@ struct Simulator {
     while (const auto entry = raft.next_to_apply()) {
       checker.check_apply(raft.last_applied, *entry);
     }
+  }
+
+  // Chapter 13's server needs this call, but chapter 4's has no such function.
+  static void flush(auto& raft) {
+    if constexpr (requires { raft.flush(); }) raft.flush();
   }
 
   void perform(const Action& action) {
