@@ -24,7 +24,7 @@ def chapters(first, last=10, sanitized=False):
     """Replaces the class with one subclass for each chapter, such as Snapshots_compaction."""
     programs = {VERSIONS[chapter]: chapter for chapter in range(first, last + 1)}
     if last == 10:
-        programs["performance"] = 10  # chapter 13 only speeds up chapter 10's program
+        programs["performance"] = 10  # chapter 10's program, with chapter 13's raft.h
     if sanitized:
         programs["sanitized"] = 10
 
