@@ -108,17 +108,6 @@ TEST(a_snapshot_replaces_the_entries_in_the_file) {
   expect("the commit index after a restart", loaded.commit_index, 99);
 }
 
-#if CHAPTER == 8
-TEST(the_sessions_of_chapter_9_are_rejected) {
-  MemoryDisk disk;
-  Server server = compacted_follower();
-  server.log.snapshot = " id 1 2 0 0:";
-  storage_on(disk).save(server);
-  expect("whether the server accepts a file with chapter 9's sessions", can_load(disk), false);
-  Database({1}).expect_response("3#7 add x 1", "error:");
-}
-#endif
-
 SECTION(8, "Sending a snapshot");
 
 TEST(a_follower_that_needs_discarded_entries_gets_the_snapshot) {
@@ -201,9 +190,24 @@ TEST(a_late_request_for_discarded_entries_succeeds) {
   const AppendEntriesReply reply = reply_to(server, 2, append_after(1, 1, {1}));
   expect("whether a follower with a snapshot at 3 accepts entry 2", reply.success, true);
   expect_between("the match index in its reply", reply.match_index, 2, 3);
+}
 
+SECTION(8, "The whole program");
+
+#if CHAPTER == 8
+TEST(the_sessions_of_chapter_9_are_rejected) {
+  MemoryDisk disk;
+  Server server = compacted_follower();
+  server.log.snapshot = " id 1 2 0 0:";
+  storage_on(disk).save(server);
+  expect("whether the server accepts a file with chapter 9's sessions", can_load(disk), false);
+  Database({1}).expect_response("3#7 add x 1", "error:");
+}
+#endif
+
+TEST(a_replica_checks_messages_against_its_snapshot) {
   Database database;
-  database.start(server);
+  database.start(compacted_follower());
   database.down = {2, 3};
   const std::string late = encode(Message{2, 1, 2, append_after(1, 1, {1})});
   database.raft(1).log.snapshot = Store{}.snapshot();
@@ -211,8 +215,6 @@ TEST(a_late_request_for_discarded_entries_succeeds) {
   const std::string bad = "raft 2 1 2 InstallSnapshot 9 2 0: 0:";
   expect_prefix("the response to a snapshot without voters", database.ask_as("S2", bad), "error:");
 }
-
-SECTION(8, "The whole program");
 
 TEST(a_snapshot_is_encoded) {
   expect_encoding(snapshot_at(3, 2), "InstallSnapshot 3 2 voters { 1 2 4 } { } 3:new");

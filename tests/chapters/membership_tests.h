@@ -30,6 +30,15 @@ inline void receive_entry(Server& server, const Entry& entry, Index commit = 0) 
   reply_to(server, 1, request);
 }
 
+SECTION(5, "Configuration entries");
+
+TEST(only_voters_count_toward_a_majority) {
+  Server server = new_server();
+  server.start_election();
+  vote_for(server, 7);
+  expect("S1's role after a vote from S7, which is not a voter", role_of(server), "candidate");
+}
+
 SECTION(5, "When a configuration takes effect");
 
 TEST(a_server_uses_the_latest_configuration_in_its_log) {
@@ -40,13 +49,6 @@ TEST(a_server_uses_the_latest_configuration_in_its_log) {
          Ids{1, 2, 3, 4});
   reply_to(server, 2, append_after(0, 0, {2}));
   expect("the voters after that entry is overwritten", server.configuration().voters, Ids{1, 2, 3});
-}
-
-TEST(only_voters_count_toward_a_majority) {
-  Server server = new_server();
-  server.start_election();
-  vote_for(server, 7);
-  expect("S1's role after a vote from S7, which is not a voter", role_of(server), "candidate");
 }
 
 SECTION(5, "Catching up a new server");
@@ -83,37 +85,6 @@ TEST(a_rejection_skips_to_the_end_of_a_short_log) {
   elect(leader);
   expect("prev_log_index in the leader's next request",
          sent_to<AppendEntries>(2, deliver(leader, 2, 2, rejection)).prev_log_index, 2);
-}
-
-TEST(a_follower_that_lost_entries_is_reported_and_gets_only_heartbeats) {
-  Cluster cluster;
-  cluster.propose(5);
-  cluster.settle();
-  const Server with_its_data = cluster.s(2);
-  cluster.s(2) = Server(2, {1, 2, 3}, 2);
-  cluster.propose(5);
-  cluster.settle();
-  expect("lost_entries after S2 loses its log", cluster.s(1).lost_entries, Ids{2});
-  cluster.sent.clear();
-  cluster.tick(1000);
-  expect("the requests to S2 in 1000 ticks", cluster.count_sent("AppendEntries", 2), 20);
-  cluster.s(1).change_voters({1, 2});
-  expect("the voters after a change that needs S2", cluster.s(1).configuration().voters,
-         Ids{1, 2, 3});
-  cluster.s(2) = with_its_data;
-  cluster.tick(60);
-  expect("lost_entries after S2 gets its log back", cluster.s(1).lost_entries, Ids{});
-  expect("S2's last index", cluster.s(2).last_index(), cluster.s(1).last_index());
-}
-
-TEST(a_follower_that_only_missed_entries_is_not_reported) {
-  Cluster cluster;
-  cluster.propose(5);
-  cluster.in_flight.erase(cluster.in_flight.begin());
-  for (int i = 0; i < 10; ++i) {
-    cluster.hop();
-    expect("lost_entries after a request to S2 is lost", cluster.s(1).lost_entries, Ids{});
-  }
 }
 
 SECTION(5, "Waiting for a reachable majority");
@@ -273,11 +244,45 @@ TEST(a_change_of_several_servers_goes_through_a_joint_configuration) {
   expect("S4's commit index", cluster.s(4).commit_index, 3);
 }
 
+SECTION(5, "Noticing a lost disk");
+
+TEST(a_follower_that_lost_entries_is_reported_and_gets_only_heartbeats) {
+  Cluster cluster;
+  cluster.propose(5);
+  cluster.settle();
+  const Server with_its_data = cluster.s(2);
+  cluster.s(2) = Server(2, {1, 2, 3}, 2);
+  cluster.propose(5);
+  cluster.settle();
+  expect("lost_entries after S2 loses its log", cluster.s(1).lost_entries, Ids{2});
+  cluster.sent.clear();
+  cluster.tick(1000);
+  expect("the requests to S2 in 1000 ticks", cluster.count_sent("AppendEntries", 2), 20);
+  cluster.s(1).change_voters({1, 2});
+  expect("the voters after a change that needs S2", cluster.s(1).configuration().voters,
+         Ids{1, 2, 3});
+  cluster.s(2) = with_its_data;
+  cluster.tick(60);
+  expect("lost_entries after S2 gets its log back", cluster.s(1).lost_entries, Ids{});
+  expect("S2's last index", cluster.s(2).last_index(), cluster.s(1).last_index());
+}
+
+TEST(a_follower_that_only_missed_entries_is_not_reported) {
+  Cluster cluster;
+  cluster.propose(5);
+  cluster.in_flight.erase(cluster.in_flight.begin());
+  for (int i = 0; i < 10; ++i) {
+    cluster.hop();
+    expect("lost_entries after a request to S2 is lost", cluster.s(1).lost_entries, Ids{});
+  }
+}
+
 #if CHAPTER == 5
 SECTION(5, "The whole program");
 
 PROGRAM_TEST(main_changes_the_voters) {
   const std::string output = run_main();
+  expect_part("the output of main.cpp", output, "finishes the change");
   expect_part("the output of main.cpp", output, "S4 applies");
   expect_part("the output of main.cpp", output, "book 7A Bob: taken");
 }

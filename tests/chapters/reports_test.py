@@ -1,0 +1,175 @@
+"""What `./learn verify` tells a reader, run from a copy of only the files that it needs."""
+
+import os
+import re
+import shutil
+import signal
+import subprocess
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+from mutants import CHAPTERS, ROOT, TolerantEditor, code_edit, finished, keyed, page_of, version_of
+from plain_declarations import SourceFile
+
+VOTE = "    bool grant = true;\n"  # in handle_request_vote
+VOTE_TEST = "FAILED: a server votes for one candidate per term"
+VOTE_SECTION = r'Reread: +"One vote per term" in .*/02-election/chapter.md'
+
+
+class Reports(unittest.TestCase):
+    def setUp(self):
+        top = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
+        self.book, self.folder, self.scratch = top / "a book", top / "my [raft]", top / "tmp"
+        for name in ("code/learn", "code/plain", "tests/chapters"):
+            shutil.copytree(ROOT / name, self.book / name)
+        for file in (ROOT / "learn", *map(page_of, CHAPTERS)):
+            (self.book / file.relative_to(ROOT)).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(file, self.book / file.relative_to(ROOT))
+        self.learn = top / "link"
+        self.learn.symlink_to(self.book / "learn")
+        self.folder.mkdir()
+        self.scratch.mkdir()
+
+    def write(self, chapter, name=None, old="", new=""):
+        for file, text in finished(chapter).items():
+            if file == name:
+                self.assertIn(old, text)
+                text = text.replace(old, new)
+            (self.folder / file).write_text(text, encoding="utf-8")
+
+    def start(self, *arguments, **variables):
+        return subprocess.Popen(
+            [self.learn, "verify", *map(str, arguments)], cwd=self.folder, encoding="utf-8",
+            env=os.environ | {"TMPDIR": str(self.scratch)} | variables, start_new_session=True,
+            stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+
+    def running(self, process):
+        """The commands in the process's session, without those that have ended."""
+        table = subprocess.run(["ps", "-o", "stat=,comm=", "-s", str(process.pid)],
+                               capture_output=True, encoding="utf-8").stdout
+        return [line.split()[1] for line in table.splitlines() if not line.startswith("Z")]
+
+    def finish(self, process, status):
+        output = process.communicate()[0]
+        self.assertEqual(process.returncode, status, output)
+        self.wait_until(lambda: not self.running(process))
+        self.assertEqual(list(self.scratch.iterdir()), [])
+        return output
+
+    def wait_until(self, condition):
+        end = time.monotonic() + 300
+        while not condition():
+            self.assertLess(time.monotonic(), end)
+            time.sleep(0.1)
+
+    def expect_report(self, chapter, *patterns, **variables):
+        output = self.finish(self.start(chapter, **variables), 1)
+        for pattern in patterns:
+            self.assertRegex(output, pattern)
+        self.assertLess(len(output.splitlines()), 25, output)
+
+    def test_files_from_windows_pass_without_git_and_stay_unchanged(self):
+        self.write(2, "raft.h", VOTE, VOTE + "    try { throw 1; } catch (int) {}\n")
+        for file in self.folder.iterdir():
+            file.write_bytes(b"\xef\xbb\xbf" + file.read_bytes().replace(b"\n", b"\r\n"))
+        before = {file: file.read_bytes() for file in self.folder.iterdir()}
+        output = self.finish(self.start(2, "../my [raft]"), 0)
+        self.assertRegex(output, r"\nAll \d+ tests of chapter 2 passed\.\n\Z")
+        self.assertEqual({file: file.read_bytes() for file in self.folder.iterdir()}, before)
+        self.assertFalse((self.book / "build").exists())
+
+    def test_bad_arguments(self):
+        for arguments, error in (([], "the chapter is missing"), ([1], "no tests for chapter '1'"),
+                                 ([14], "'14'"), (["two"], "'two'"), ([2, "x"], "not a folder"),
+                                 ([2, ""], "not a folder"), ([2, ".", "y"], "argument 'y'")):
+            output = self.finish(self.start(*arguments), 2)
+            self.assertRegex(output, rf"\A.*verify: .*{error}.*\nUsage: .*\n\Z")
+
+    def test_a_wrong_result(self):
+        self.write(2, "raft.h", "voted_for != candidate", "false")
+        self.expect_report(2, VOTE_TEST, "second candidate\n +Expected: no\n +Got: +yes\n",
+                           VOTE_SECTION)
+
+    def test_a_missing_typed_file(self):
+        self.expect_report(2, "raft.h is missing", 'Reread: +"Messages" in .*/02-election/')
+
+    def test_a_missing_copied_file(self):
+        self.write(7)
+        (self.folder / "text.h").unlink()
+        self.expect_report(7, "text.h is missing", r"cp .*/code/plain/cluster/text.h .*my\\ ",
+                           'Reread: +"Setting up" in .*/06-cluster/')
+
+    def test_a_copied_file_from_an_earlier_chapter(self):
+        self.write(12)
+        (self.folder / "network.h").write_text(finished(11)["network.h"], encoding="utf-8")
+        self.expect_report(12, "copies network.h, but yours is different",
+                           "cp .*/code/plain/security/network.h ", CXX="g++ -fsyntax-only")
+
+    def test_a_compile_error(self):
+        self.write(2, "raft.h", VOTE, VOTE + "    std::vector<int>().push_back(request);\n")
+        self.expect_report(2, r"\n +raft.h:\d+:\d+: error: 'request' was not declared",
+                           r"\| +std::vector<int>", VOTE_SECTION)
+
+    def test_a_function_that_only_the_tests_call_is_missing(self):
+        self.write(2, "raft.h", "start_election", "begin_election")
+        self.expect_report(2, "no member named 'start_election'", r"Test: +\w+ \w+",
+                           '"Starting an election" in .*, which shows start_election',
+                           CXX="g++ -fsyntax-only")
+
+    def test_an_index_out_of_range(self):
+        self.write(2, "raft.h", VOTE, VOTE + "    grant = outbox[7].term > 0;\n")
+        self.expect_report(2, VOTE_TEST, "a crash: an index is out of range", VOTE_SECTION)
+
+    def test_an_endless_loop(self):
+        self.write(2, "raft.h", VOTE, VOTE + "    for (volatile bool on = true; on;) {}\n")
+        self.expect_report(2, VOTE_TEST, "an endless loop", VOTE_SECTION)
+
+    def test_a_hang(self):
+        self.write(2, "raft.h", VOTE, VOTE + "    pause();\n")
+        self.expect_report(2, VOTE_TEST, "a hang", VOTE_SECTION, RAFT_VERIFY_TIMEOUT="3",
+                           CXX="g++ -include unistd.h")
+
+    def test_ctrl_c_stops_the_programs(self):
+        started = self.folder.parent / "started"
+        self.write(2, "main.cpp", "  Cluster cluster;\n",
+                   f'  Cluster cluster;\n  std::fopen("{started}", "w");\n  pause();\n')
+        process = self.start(2, CXX="g++ -include unistd.h")
+        self.wait_until(lambda: started.exists() or process.poll() is not None)
+        self.assertEqual(self.running(process).count("main"), 3)  # runner, test and program
+        os.killpg(process.pid, signal.SIGINT)
+        self.finish(process, 130)
+
+
+class Sources(unittest.TestCase):
+    def test_every_named_heading_is_in_its_chapter(self):
+        sections = [found for file in (ROOT / "tests/chapters").glob("*_tests.h") for found in
+                    re.findall(r'SECTION\((\d+), "(.*)"\)', file.read_text(encoding="utf-8"))]
+        self.assertEqual({int(chapter) for chapter, _ in sections}, set(CHAPTERS))
+        for chapter, heading in sections:
+            text = page_of(int(chapter)).read_text(encoding="utf-8")
+            self.assertIn(heading, re.findall(r"(?m)^###? (.*)", text), f"chapter {chapter}")
+
+    def test_the_script_knows_each_chapters_program(self):
+        script = (ROOT / "tests/chapters/run").read_text(encoding="utf-8")
+        self.assertEqual(re.search(r"versions=\('' ''([^)]*)\)", script)[1].split(),
+                         [version_of(chapter) for chapter in CHAPTERS])
+
+    def test_each_chapter_ends_its_checkpoints_with_its_tests(self):
+        for chapter in CHAPTERS:
+            last = page_of(chapter).read_text(encoding="utf-8").split("<!-- checkpoint")[-1]
+            self.assertIn(f"$ ../../learn verify {chapter}\n", last.partition("<!-- end")[0])
+
+    def test_a_listing_that_does_not_fit_is_applied_as_far_as_possible(self):
+        file = SourceFile(["", "void f() {", "  a();", "  c();", "  d();", "}"])
+        rows = code_edit.parse([" void f() {", "   // ...", "   b();", "-  c();", "+  e();",
+                                "   // ...", " }"])
+        self.assertRaises(LookupError, code_edit.apply, file, rows)
+        editor = TolerantEditor(file, rows, file)
+        editor.edit_scope([], keyed(editor.old.file.top_level), keyed(editor.new.file.top_level), 0)
+        self.assertEqual(editor.file.lines, ["", "void f() {", "  a();", "  e();", "  d();", "}"])
+
+
+if __name__ == "__main__":
+    unittest.main()
