@@ -61,7 +61,8 @@ class Packing(unittest.TestCase):
 
     def test_every_scenario_exercise_and_plain_source_is_packed(self):
         for pattern in ("diagrams/**/*.raft", "tests/bugs/*.raft", "exercises/*/*/exercise.toml",
-                        "exercises/own-raft/levels/*/*", "code/plain/*/*"):
+                        "exercises/own-raft/levels/*/*", "code/plain/*/*", "tests/chapters/run",
+                        "tests/chapters/*.h", "tests/chapters/*.cpp", "chapters/*/chapter.md"):
             expected = {f"share/raft-book/{file.relative_to(ROOT)}" for file in ROOT.glob(pattern)}
             self.assertTrue(expected, pattern)
             self.assertEqual(expected - self.names, set())
@@ -72,7 +73,8 @@ class Packing(unittest.TestCase):
         self.assertEqual({entry.mode for entry in self.tar if entry.isdir()}, {0o755})
         programs = {Path(entry.name).name: entry.mode for entry in self.tar
                     if entry.isfile() and entry.mode != 0o644}
-        self.assertEqual(programs, dict.fromkeys(("raft", "main.py", "ask", "certify"), 0o755))
+        self.assertEqual(programs,
+                         dict.fromkeys(("raft", "main.py", "ask", "certify", "run"), 0o755))
 
     def test_a_failure_keeps_the_last_archive_and_leaves_nothing_else(self):
         before = {file: file.read_bytes() for file in self.output.iterdir()}
