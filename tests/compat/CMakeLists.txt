@@ -28,6 +28,9 @@ add_test(NAME compat.headers COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/he
 set_tests_properties(compat.headers PROPERTIES ENVIRONMENT
   "CMAKE=${CMAKE_COMMAND};RAFT_BUILD=${PROJECT_BINARY_DIR};CXX=${CMAKE_CXX_COMPILER}")
 
+add_test(NAME compat.aea6053c-sources
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/plain_sources_test.py -v)
+
 # ---- programs
 
 include(CheckLinkerFlag)
@@ -130,10 +133,11 @@ foreach(solution ${solutions})
   compat_exercise(${my} ${folder})
 endforeach()
 
-set(unpacked ${CMAKE_CURRENT_BINARY_DIR}/94f2edb6)
-foreach(archive my plain)
-  file(ARCHIVE_EXTRACT INPUT ${CMAKE_CURRENT_SOURCE_DIR}/94f2edb6/${archive}.tar.xz
-    DESTINATION ${unpacked})
+foreach(release 94f2edb6 aea6053c)
+  foreach(archive my plain)
+    file(ARCHIVE_EXTRACT INPUT ${CMAKE_CURRENT_SOURCE_DIR}/${release}/${archive}.tar.xz
+      DESTINATION ${CMAKE_CURRENT_BINARY_DIR}/${release})
+  endforeach()
 endforeach()
 # The exercises that extend the plain program. Each folder has a copy of the whole version.
 set(solved_cluster 06-cluster/04-transactions)
@@ -143,7 +147,13 @@ set(solved_clients 09-clients/05-lease-reads)
 set(solved_availability 10-availability/07-transfer-before-leaving)
 set(solved_testing 14-testing/03-leader-completeness)
 foreach(version cluster storage compaction clients availability testing)
-  compat_exercise(${unpacked}/my ${solved_${version}})
+  compat_exercise(${CMAKE_CURRENT_BINARY_DIR}/94f2edb6/my ${solved_${version}})
+endforeach()
+# One exercise for each version that had none in 94f2edb6.
+foreach(folder
+    11-store/06-renew-without-the-log 12-security/07-revoke-a-server
+    13-performance/05-batch-the-reads)
+  compat_exercise(${CMAKE_CURRENT_BINARY_DIR}/aea6053c/my ${folder})
 endforeach()
 
 function(compat_own_raft name folder)
@@ -168,7 +178,7 @@ foreach(level 1 2 3)
   add_test(NAME compat.own-raft-level-${level} COMMAND compat-own-raft-election --level ${level})
 endforeach()
 
-# ---- the plain program of 94f2edb6
+# ---- the plain programs of 94f2edb6 and aea6053c
 
 # Much of the time for each of these programs would go into the standard headers.
 function(compile_as_plain target)
@@ -187,8 +197,9 @@ compile_as_plain(compat-plain-headers)
 
 # compat_plain_interface(VERSION DEFINITION...): it only has to compile.
 function(compat_plain_interface version)
-  set(target compat-94f2edb6-interface-${version})
-  add_library(${target} OBJECT EXCLUDE_FROM_ALL programs/plain_94f2edb6.cpp)
+  set(target compat-plain-interface-${version})
+  add_library(${target} OBJECT EXCLUDE_FROM_ALL
+    programs/plain_94f2edb6.cpp programs/plain_aea6053c.cpp)
   target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR}/code/plain/${version})
   target_compile_definitions(${target} PRIVATE ${ARGN})
   compile_as_plain(${target})
@@ -203,9 +214,16 @@ foreach(version chapter IN ZIP_LISTS versions chapters)
 endforeach()
 compat_plain_interface(testing CHAPTER=4 TESTING)
 
-function(compat_plain_program name source)
-  compat_program(94f2edb6-${name} ${unpacked}/${source})
-  compile_as_plain(compat-94f2edb6-${name})
+function(compat_plain_program release name source)
+  compat_program(${release}-${name} ${CMAKE_CURRENT_BINARY_DIR}/${release}/${source})
+  compile_as_plain(compat-${release}-${name})
+endfunction()
+
+function(compat_plain_test release)
+  add_test(NAME compat.${release}-plain COMMAND ${PYTHON} -B
+    ${CMAKE_CURRENT_SOURCE_DIR}/plain_test.py ${release} ${CMAKE_CURRENT_BINARY_DIR})
+  set_tests_properties(compat.${release}-plain PROPERTIES
+    ENVIRONMENT RAFT_PROGRAMS=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 endfunction()
 
 if(TARGET plain-server-cluster) # tests/plain builds today's programs only with g++
@@ -215,14 +233,22 @@ if(TARGET plain-server-cluster) # tests/plain builds today's programs only with 
     if(DEFINED solved_${version})
       set(folder my/${solved_${version}})
     endif()
-    compat_plain_program(server-${version} ${folder}/server.cpp)
+    compat_plain_program(94f2edb6 server-${version} ${folder}/server.cpp)
     add_dependencies(compat-programs plain-server-${version})
   endforeach()
-  compat_plain_program(client my/${solved_availability}/client.cpp)
+  compat_plain_program(94f2edb6 client my/${solved_availability}/client.cpp)
   add_dependencies(compat-programs plain-client-clients)
+  compat_plain_test(94f2edb6)
+endif()
 
-  add_test(NAME compat.94f2edb6-plain
-    COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/plain_test.py ${CMAKE_CURRENT_BINARY_DIR})
-  set_tests_properties(compat.94f2edb6-plain PROPERTIES
-    ENVIRONMENT RAFT_PROGRAMS=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+if(TARGET plain-server-security) # which also needs OpenSSL
+  compat_plain_interface(security CHAPTER=11 SECURITY)
+  compat_plain_program(aea6053c server-store plain/store/server.cpp)
+  compat_plain_program(aea6053c client plain/clients/client.cpp)
+  foreach(program server client)
+    compat_plain_program(aea6053c ${program}-security plain/security/${program}.cpp)
+    target_link_libraries(compat-aea6053c-${program}-security PRIVATE ssl crypto)
+  endforeach()
+  add_dependencies(compat-programs plain-server-security plain-client-security plain-server-final)
+  compat_plain_test(aea6053c)
 endif()

@@ -6,7 +6,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from raft_program import HERE, RELEASES, ROOT
+from raft_program import HERE, ROOT
+
+RELEASES = sorted(file.parent.name for file in HERE.glob("*/headers.txt"))
 
 # These belong to programs, not to the libraries, and were never installed.
 NOT_INSTALLED = ("cli", "member", "member_sim", "plain", "plain_host", "playground", "service",

@@ -1,6 +1,6 @@
-"""The plain database works with the files, servers and client of release 94f2edb6.
+"""The plain database works with the files, servers and clients of an earlier release.
 
-    plain_test.py DIRECTORY [unittest's options]
+    plain_test.py RELEASE DIRECTORY [unittest's options]
 
 DIRECTORY has the old programs that CMakeLists.txt builds, and RAFT_PROGRAMS names that of today's.
 """
@@ -17,20 +17,53 @@ from raft_program import HERE, ROOT
 sys.path.insert(0, str(ROOT / "tests/plain"))
 
 from cluster import DEADLINE, PROGRAMS, Cluster  # noqa: E402
+from secure_cluster import SecureCluster  # noqa: E402
 
-RELEASE = HERE / "94f2edb6"
+RELEASE = sys.argv.pop(1)
 OLD_PROGRAMS = Path(sys.argv.pop(1)).resolve()
 CHAPTERS = {"cluster": 6, "storage": 7, "compaction": 8, "clients": 9, "availability": 10,
-            "store": 11, "performance": 13}
-WITH_SESSIONS = [version for version, chapter in CHAPTERS.items() if chapter >= 9]
+            "store": 11, "security": 12, "performance": 13, "final": 13}
+WITH_TLS = ["security", "final"]
+WITHOUT_TLS = [version for version in CHAPTERS if version not in WITH_TLS]
+
+# The folder of stored files, the versions that open them, and those that run with old programs.
+# Chapter 11's version sends every kind of message, so it stands for the others without TLS.
+FOLDER, STORED, MIXED = {
+    "94f2edb6": ("plain-1", WITHOUT_TLS, WITHOUT_TLS),
+    "aea6053c": ("plain-2", list(CHAPTERS), ["store", *WITH_TLS]),
+}[RELEASE]
+WITH_SESSIONS = [version for version in MIXED if CHAPTERS[version] >= 9]
 
 
-def old(name):
-    return OLD_PROGRAMS / f"compat-94f2edb6-{name}"
+class ClusterWithOldCertificates(SecureCluster):
+    def certify(self, *names):
+        script = OLD_PROGRAMS / RELEASE / "plain/security/certify"
+        subprocess.run([script, *names], cwd=self.directory, check=True)
 
 
-def new(name):
-    return PROGRAMS / f"plain-{name}"
+def make_cluster(version, program):
+    return ClusterWithOldCertificates(program) if version in WITH_TLS else Cluster(program)
+
+
+def old_version(version):
+    """The final program continues chapter 12's."""
+    return "security" if version == "final" else version
+
+
+def old_server(version):
+    return OLD_PROGRAMS / f"compat-{RELEASE}-server-{old_version(version)}"
+
+
+def new_server(version):
+    return PROGRAMS / f"plain-server-{version}"
+
+
+def old_client(version):
+    return OLD_PROGRAMS / f"compat-{RELEASE}-client{'-security' if version in WITH_TLS else ''}"
+
+
+def new_client(version):
+    return PROGRAMS / f"plain-client-{'security' if version in WITH_TLS else 'clients'}"
 
 
 def as_bytes(text):
@@ -49,28 +82,34 @@ def start(cluster, number, program):
 
 
 def run_client(cluster, client, lines):
-    done = subprocess.run([client], input=lines, env=cluster.environment, encoding="utf-8",
-                          capture_output=True, check=False, timeout=DEADLINE)
+    done = subprocess.run([client], input=lines, cwd=cluster.directory, env=cluster.environment,
+                          encoding="utf-8", capture_output=True, check=False, timeout=DEADLINE)
     assert done.returncode == 0, done.stdout + done.stderr
     return [first_word(line) for line in done.stdout.splitlines()]
 
 
 class Files(unittest.TestCase):
     def test_every_source_file_still_exists(self):
-        with tarfile.open(RELEASE / "plain.tar.xz") as archive:
+        with tarfile.open(HERE / RELEASE / "plain.tar.xz") as archive:
             paths = [member.name for member in archive if member.isfile()]
         self.assertIn("plain/cluster/server.cpp", paths)
         self.assertEqual([path for path in paths if not (ROOT / "code" / path).is_file()], [])
 
     def test_each_version_opens_its_stored_files(self):
-        for version in CHAPTERS:
-            with self.subTest(version), Cluster(new(f"server-{version}")) as cluster:
-                subprocess.run(["tar", "-xJf", RELEASE / f"plain-1/{version}.tar.xz"],
-                               cwd=cluster.directory, check=True)
+        for version in STORED:
+            with self.subTest(version), make_cluster(version, new_server(version)) as cluster:
+                archive = HERE / RELEASE / FOLDER / f"{old_version(version)}.tar.xz"
+                subprocess.run(["tar", "-xJf", archive], cwd=cluster.directory, check=True)
                 expected = json.loads((cluster.directory / "expected.json").read_bytes())
+                if version in WITH_TLS:
+                    cluster.certify("mallory")
+                    users = {False: cluster.context("root"), True: cluster.context("mallory")}
                 cluster.start()
                 for request, response in expected:
-                    self.assertEqual(cluster.call(as_bytes(request)), as_bytes(response), request)
+                    if version in WITH_TLS:
+                        cluster.tls = users[request.startswith("mallory: ")]
+                    line = as_bytes(request.removeprefix("mallory: "))
+                    self.assertEqual(cluster.call(line), as_bytes(response), request)
 
 
 class MixedCluster(unittest.TestCase):
@@ -78,18 +117,18 @@ class MixedCluster(unittest.TestCase):
     log must win the election, which decides the direction of the messages."""
 
     def test_a_new_server_joins_old_ones_and_takes_over(self):
-        for version in CHAPTERS:
+        for version in MIXED:
             with self.subTest(version):
-                self.check(version, old(f"server-{version}"), new(f"server-{version}"))
+                self.check(version, old_server(version), new_server(version))
 
     def test_an_old_server_joins_new_ones_and_takes_over(self):
-        for version in CHAPTERS:
+        for version in MIXED:
             with self.subTest(version):
-                self.check(version, new(f"server-{version}"), old(f"server-{version}"))
+                self.check(version, new_server(version), old_server(version))
 
     def check(self, version, first, second):
         chapter = CHAPTERS[version]
-        with Cluster(first) as cluster:
+        with make_cluster(version, first) as cluster:
             cluster.start([cluster[1], cluster[2]])
             count = 1100 if chapter >= 8 else 100
             cluster.call_all([f"k{number}={number}" for number in range(count)])
@@ -103,7 +142,7 @@ class MixedCluster(unittest.TestCase):
             start(cluster, 3, second)
             self.assertEqual(first_word(cluster.call("7A=Ada")), "ok")
             if chapter >= 9:
-                session = self.use_sessions(cluster)
+                session = self.use_sessions(version, cluster)
             self.assert_no_warnings(cluster)
 
             leader.kill()
@@ -116,10 +155,10 @@ class MixedCluster(unittest.TestCase):
                 self.assertEqual(first_word(cluster.call("get n")), "3")
             self.assert_no_warnings(cluster)
 
-    def use_sessions(self, cluster):
+    def use_sessions(self, version, cluster):
         """Both releases must apply these in the same way. Returns the last session's ID."""
-        self.assertEqual(run_client(cluster, new("client-clients"), "add n 1\n"), ["1"])
-        self.assertEqual(run_client(cluster, old("client"), "add n 1\n"), ["2"])
+        self.assertEqual(run_client(cluster, new_client(version), "add n 1\n"), ["1"])
+        self.assertEqual(run_client(cluster, old_client(version), "add n 1\n"), ["2"])
         session = cluster.call("open session").split()[1]
         self.assertEqual(cluster.call(f"{session}#1 add n 1"), "3")
         return session
@@ -130,8 +169,8 @@ class MixedCluster(unittest.TestCase):
 
 
 class Clients(unittest.TestCase):
-    def check(self, client, server):
-        with Cluster(server) as cluster:
+    def check(self, version, client, server):
+        with make_cluster(version, server) as cluster:
             cluster.start()
             lines = "book 7A Ada\nbook 7A Bob\nadd n 5\nget 7A\n"
             self.assertEqual(run_client(cluster, client, lines), ["ok", "taken", "5", "Ada"])
@@ -139,19 +178,20 @@ class Clients(unittest.TestCase):
     def test_the_old_client_with_new_servers(self):
         for version in WITH_SESSIONS:
             with self.subTest(version):
-                self.check(old("client"), new(f"server-{version}"))
+                self.check(version, old_client(version), new_server(version))
 
     def test_the_new_client_with_old_servers(self):
         for version in WITH_SESSIONS:
             with self.subTest(version):
-                self.check(new("client-clients"), old(f"server-{version}"))
+                self.check(version, new_client(version), old_server(version))
 
 
+@unittest.skipUnless(RELEASE == "94f2edb6", "only its old servers are saved solutions")
 class SavedSolutions(unittest.TestCase):
     """The tests above run the servers of exercises 7.8 to 10.7 too."""
 
     def test_the_server_of_exercise_6_4_has_transactions(self):
-        with Cluster(old("server-cluster")) as cluster:
+        with Cluster(old_server("cluster")) as cluster:
             cluster.start()
             self.assertEqual(cluster.call("txn 7A=Ada; get 7A"), "ok; Ada")
 

@@ -1,4 +1,4 @@
-"""The tutor accepts readers' my/ directories from releases 7a99c81 and 94f2edb6.
+"""The tutor accepts readers' my/ directories from releases 7a99c81, 94f2edb6 and aea6053c.
 
 The C++ solutions in them are built and run by the compat.exercise-* tests.
 """
@@ -35,6 +35,13 @@ class TutorTest(ProgramTest):
         self.assertRegex(listed, rf"\b{solved} of \d+")
         return listed
 
+    def check_saved_programs(self, folders: list[Path]) -> None:
+        for folder in folders:
+            with self.subTest(folder.name):
+                saved = {file: file.read_bytes() for file in folder.iterdir()}
+                self.assertIn(f"{folder.name}/", self.tutor("start", number(folder)))
+                self.assertEqual({file: file.read_bytes() for file in saved}, saved)
+
 
 class Release7a99c81(TutorTest):
     def setUp(self) -> None:
@@ -67,11 +74,7 @@ class Release94f2edb6(TutorTest):
         self.assertIn(f"{count} of {count} ", self.tutor("check"))
 
     def test_a_saved_program_keeps_its_number_and_all_its_files(self) -> None:
-        for folder in self.programs:
-            with self.subTest(folder.name):
-                saved = {file: file.read_bytes() for file in folder.iterdir()}
-                self.assertIn(f"{folder.name}/", self.tutor("start", number(folder)))
-                self.assertEqual({file: file.read_bytes() for file in saved}, saved)
+        self.check_saved_programs(self.programs)
 
     def test_the_starter_compiles_after_a_reset(self) -> None:
         """It may need more than the reader's old copies of the other files have."""
@@ -83,6 +86,14 @@ class Release94f2edb6(TutorTest):
                 done = subprocess.run(["g++", "-std=c++20", "-fsyntax-only", starter], cwd=folder,
                                       encoding="utf-8", capture_output=True, check=False)
                 self.assertEqual(done.returncode, 0, done.stderr)
+
+
+class ReleaseAea6053c(TutorTest):
+    def test_a_saved_program_keeps_its_number_and_all_its_files(self) -> None:
+        subprocess.run(["tar", "-xJf", HERE / "aea6053c/my.tar.xz"], cwd=self.folder, check=True)
+        programs = sorted(self.folder.glob("my/[0-9]*/*"))
+        self.assertEqual(len(programs), 17)
+        self.check_saved_programs(programs)
 
 
 def number(exercise: Path) -> str:

@@ -1,6 +1,7 @@
 // Everything that the headers of the plain program offered in release 94f2edb6, header by header.
 // It is compiled once for each version, whose folder is on the include path. CHAPTER is the
 // version's chapter; chapter 14's has chapter 4's raft.h, so it has CHAPTER=4 and TESTING.
+// Chapter 12's came later. It has CHAPTER=11 and SECURITY, which leaves out what it never had.
 
 #include "declarations.h"
 
@@ -281,7 +282,9 @@ AGGREGATE(Session, FIELD(last_used, std::size_t), FIELD(sequence, std::size_t),
           FIELD(result, std::string));
 AGGREGATE(Sessions, FIELD(table, std::map<std::size_t, Session>), FIELD(limit, std::size_t));
 MEMBER(Sessions, apply, std::string(Store&, const std::string&, std::size_t));
+#if !defined(SECURITY)
 MEMBER(Sessions, open, std::string(std::size_t));
+#endif
 MEMBER(Sessions, snapshot, std::string() const);
 MEMBER(Sessions, restore, void(Reader&));
 #endif
@@ -346,12 +349,14 @@ AGGREGATE(Replica, FIELD(raft, Server), FIELD(store, Store), FIELD(sessions, Ses
 MEMBER(Replica, transfer, void(ClientId, Reader&));
 MEMBER(Replica, change_voters, void(ClientId, Reader&));
 #endif
-#if CHAPTER == 11
+#if CHAPTER == 11 && !defined(SECURITY)
 AGGREGATE(Replica, FIELD(raft, Server), FIELD(store, Store), FIELD(sessions, Sessions),
           FIELD(snapshot_interval, Index),
           FIELD(waiting, std::map<Index, std::pair<ClientId, Term>>),
           FIELD(reads, std::map<Round, Line>), FIELD(responses, std::vector<Line>),
           FIELD(watches, Watches), FIELD(timers, LeaseTimers));
+#endif
+#if CHAPTER == 11
 MEMBER(Replica, tick, void());
 MEMBER(Replica, watch, void(ClientId, Reader&));
 #endif
@@ -451,7 +456,9 @@ MEMBER(Network, listener, int);
 MEMBER(Network, connections, std::map<ClientId, Connection>);
 MEMBER(Network, next_id, ClientId);
 MEMBER(Network, on, const int);
+#if !defined(SECURITY)
 static_assert(std::is_constructible_v<Network, const Address&>);
+#endif
 MEMBER(Network, receive, std::vector<Line>());
 MEMBER(Network, add, Connection&(const Connection&));
 MEMBER(Network, respond, void(const Line&));
