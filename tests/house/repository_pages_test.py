@@ -14,6 +14,7 @@ CHAPTERS = sorted(ROOT.glob("chapters/*/chapter.md"))
 CONTENTS = ROOT / "chapters/README.md"
 CONCLUSION = ROOT / "docs/further.md"
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", CONTENTS,
+         ROOT / "code/README.md", ROOT / "code/plain/README.md",
          *sorted(ROOT.glob("chapters/*/*.md")), CONCLUSION,
          *(ROOT / f"docs/{name}.md"
            for name in ("preface", "five-minutes", "questions", "paxos", "clauses")),
