@@ -106,6 +106,7 @@ activate_environment() {
   # Keeps the caches of ccache, npm, zig and fontconfig out of the home directory.
   USER_CACHE_HOME=${XDG_CACHE_HOME:-${HOME:-}/.cache}
   export XDG_CACHE_HOME=$cache CCACHE_DIR=${CCACHE_DIR:-$cache/ccache} npm_config_cache=$cache/npm
+  export NODE_DISABLE_COMPILE_CACHE=1 # or npm leaves one in the temporary directory
 }
 
 # try_use_environment [REASON]: creates or updates the environment if necessary, and activates it.
