@@ -13,6 +13,7 @@ endfunction()
 
 chapter_test(reports reports_test.py -v)
 chapter_test(sample proof.py --sample 1 --seed 1)
+find_program(CHAPTER_PROOF_COMPILER NAMES clang++ g++) # clang takes half the time
 foreach(chapter RANGE 2 13)
-  chapter_test(proof_${chapter} proof.py ${chapter})
+  chapter_test(proof_${chapter} proof.py ${chapter} --compiler ${CHAPTER_PROOF_COMPILER})
 endforeach()

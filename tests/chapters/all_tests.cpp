@@ -13,42 +13,49 @@
 
 #include "runner.h"
 
-// clang-format off
+// proof.py saves time by trying a chapter's own tests first.
+#ifdef WITHOUT_EARLIER_TESTS
+#define HAS_TESTS_OF(chapter) ((chapter) == CHAPTER)
+#else
+#define HAS_TESTS_OF(chapter) ((chapter) <= CHAPTER)
+#endif
+
+#if HAS_TESTS_OF(2)
 #include "election_tests.h"
-#if CHAPTER >= 3
+#endif
+#if HAS_TESTS_OF(3)
 #include "replication_tests.h"
 #endif
-#if CHAPTER >= 4
+#if HAS_TESTS_OF(4)
 #include "safety_tests.h"
 #endif
-#if CHAPTER >= 5
+#if HAS_TESTS_OF(5)
 #include "membership_tests.h"
 #endif
-#if CHAPTER >= 6
+#if HAS_TESTS_OF(6)
 #include "cluster_tests.h"
 #endif
-#if CHAPTER >= 7
+#if HAS_TESTS_OF(7)
 #include "storage_tests.h"
 #endif
-#if CHAPTER >= 8
+#if HAS_TESTS_OF(8)
 #include "compaction_tests.h"
 #endif
-#if CHAPTER >= 9
+#if HAS_TESTS_OF(9)
 #include "clients_tests.h"
 #endif
-#if CHAPTER >= 10
+#if HAS_TESTS_OF(10)
 #include "availability_tests.h"
 #endif
-#if CHAPTER >= 11
+#if HAS_TESTS_OF(11)
 #include "store_tests.h"
 #endif
-#if CHAPTER >= 12
+#if HAS_TESTS_OF(12)
 #include "security_tests.h"
 #endif
-#if CHAPTER >= 13
+#if HAS_TESTS_OF(13)
 #include "performance_tests.h"
 #endif
-// clang-format on
 
 // This runs before the reader's main, and returns only if the program was not started as the tests.
 static const bool runs_as_program = chapter_tests::run_tests_if_asked(CHAPTER);

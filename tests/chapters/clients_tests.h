@@ -128,7 +128,8 @@ PROGRAM_TEST(the_client_works_with_the_server) {
   Process client({"../client"}, "add n 5\nadd n 1\n");
   client.expect_success();
   expect("what ./client prints for add n 5 and add n 1", client.output(), "5\n6\n");
-  expect("whether ./client fly exits with an error", Process({"../client", "fly"}).wait() != 0, true);
+  expect("whether ./client fly exits with an error", Process({"../client", "fly"}).wait() != 0,
+         true);
 }
 
 SECTION(9, "ReadIndex reads");

@@ -163,16 +163,17 @@ TEST(bad_input_never_reaches_the_log) {
   for (const char* bad : {"", "x=\1", "x+=1", "x=nothing", "book 7A Ada Lovelace"}) {
     database.expect_response(bad, "error:");
   }
-  expect_prefix("the response to 5000 bytes", database.ask("x=" + std::string(4998, 'a')), "error:");
+  expect_prefix("the response to 5000 bytes", database.ask("x=" + std::string(4998, 'a')),
+                "error:");
   expect("the last index after these requests", database.raft(1).last_index(), 1);
   database.expect_response("  x=1 ", "ok");
 }
 
 TEST(an_invalid_message_is_rejected) {
   Database database;
-  for (const char* bad : {"raft 2 1 1 Nonsense", "raft 2 3 1 RequestVoteReply 1",
-                          "raft 2 1 1 AppendEntriesReply 1 99 0",
-                          "raft 2 1 2 AppendEntries 0 0 0 2 3:x=1"}) {
+  for (const char* bad :
+       {"raft 2 1 1 Nonsense", "raft 2 3 1 RequestVoteReply 1",
+        "raft 2 1 1 AppendEntriesReply 1 99 0", "raft 2 1 2 AppendEntries 0 0 0 2 3:x=1"}) {
     expect_prefix(database.describe(bad, 1), database.ask_as("S2", bad), "error:");
   }
 }

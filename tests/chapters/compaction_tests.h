@@ -24,11 +24,11 @@ inline InstallSnapshot snapshot_at(Index index, Term term) {
   return {.last_index = index, .last_entry = last, .data = "new"};
 }
 
-// S2 misses five entries that the leader then discards, and the snapshot that replaces them.
+// S2 misses 120 entries that the leader then discards, and the snapshot that replaces them.
 inline Cluster with_s2_behind_the_snapshot() {
   Cluster cluster;
   cluster.down = {2};
-  cluster.propose(5);
+  cluster.propose(120);
   cluster.settle();
   apply_and_compact(cluster.s(1));
   cluster.tick(120);
@@ -79,12 +79,10 @@ TEST(a_snapshot_records_the_configuration_at_its_index) {
 
 TEST(a_replica_takes_snapshots_and_restarts_from_them) {
   Database database({1});
-  database.s(1).snapshot_interval = 4;
-  for (int i = 0; i < 10; ++i) database.ask("add n 1");
-  expect_between("log.start after 11 entries, with a snapshot_interval of 4",
-                 database.raft(1).log.start, 4, 11);
+  for (int i = 0; i < 1100; ++i) database.ask("add n 1");
+  expect_between("log.start after 1101 entries", database.raft(1).log.start, 1, 1101);
   database.restart_and_elect();
-  database.expect_response("get n", "10");
+  database.expect_response("get n", "1100");
 }
 
 SECTION(8, "Saving and recovering");
@@ -114,7 +112,7 @@ TEST(a_follower_that_needs_discarded_entries_gets_the_snapshot) {
   Cluster cluster = with_s2_behind_the_snapshot();
   cluster.tick(60);
   expect("S2's snapshot, 60 ticks after it returns", cluster.s(2).log.snapshot, "state");
-  expect("S2's commit index", cluster.s(2).commit_index, 6);
+  expect("S2's commit index", cluster.s(2).commit_index, 121);
 }
 
 TEST(a_lost_snapshot_is_replaced_after_the_next_heartbeat) {
@@ -222,9 +220,9 @@ TEST(a_snapshot_is_encoded) {
 
 TEST(a_replica_catches_up_from_the_leaders_snapshot) {
   Database database;
-  database.s(1).snapshot_interval = 4;
   database.down = {2};
   for (int i = 0; i < 10; ++i) database.ask("add n 1");
+  database.s(1).take_snapshot();
   database.down.clear();
   database.tick(120);
   expect("n in S2's store after it returns", without_revision(database.s(2).store.get("n")), "10");

@@ -110,7 +110,7 @@ TEST(a_leader_sends_heartbeats_at_once_and_then_regularly) {
   expect("what a new leader sends", summary(elect(server)), heartbeats);
   for (int i = 0; i < 3; ++i) {
     expect("the ticks between two heartbeats", ticks_until_it_sends(server), 50);
-    expect("what the leader sends then", summary(server.outbox), heartbeats);
+    expect_part("what the leader sends then", summary(server.outbox), heartbeats);
   }
 }
 

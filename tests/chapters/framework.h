@@ -40,8 +40,8 @@ inline bool add_test(const char* name, const char* file, int line, bool programs
 
 #define PASTE(a, b) a##b
 #define NUMBERED(prefix, number) PASTE(prefix, number)
-#define DEFINE_TEST(name, programs)                                                \
-  inline void name();                                                              \
+#define DEFINE_TEST(name, programs)                                                     \
+  inline void name();                                                                   \
   static const bool added_##name = add_test(#name, __FILE__, __LINE__, programs, name); \
   inline void name()
 
@@ -57,7 +57,6 @@ inline bool add_test(const char* name, const char* file, int line, bool programs
 struct Value {
   std::string text;
 
-  // NOLINTBEGIN(google-explicit-constructor): expect() takes any of these
   Value(const char* value) : text(value) {}
   Value(const std::string& value) : text(value) {}
   Value(bool value) : text(value ? "yes" : "no") {}
@@ -68,7 +67,6 @@ struct Value {
   }
   template <class T>
   Value(const std::optional<T>& value) : text(value ? Value(*value).text : "none") {}
-  // NOLINTEND(google-explicit-constructor)
 };
 
 // Reports the failure and ends the test's process. It is defined in runner.h.

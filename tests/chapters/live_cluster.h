@@ -102,7 +102,8 @@ struct LiveCluster {
 
   static void share_certificates() {
     if (mkdir("../certs", 0700) != 0 && errno != EEXIST) fail("mkdir", "ok", std::strerror(errno));
-    expect("whether the test can link to its certificates", symlink("../certs", "certs") == 0, true);
+    expect("whether the test can link to its certificates", symlink("../certs", "certs") == 0,
+           true);
     if (access("certs/alice.crt", F_OK) != 0) certify({"S1", "S2", "S3", "S4", "root", "alice"});
   }
 

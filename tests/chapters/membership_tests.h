@@ -1,6 +1,9 @@
 #pragma once
 // Chapter 5: membership changes.
 
+#include <algorithm>
+#include <chrono>
+
 #include "programs.h"
 #include "servers.h"
 
@@ -242,6 +245,29 @@ TEST(a_change_of_several_servers_goes_through_a_joint_configuration) {
   expect("S4's voters after they return", cluster.s(4).configuration().voters, Ids{1, 4, 5});
   expect("S4's old voters", cluster.s(4).configuration().old_voters, Ids{});
   expect("S4's commit index", cluster.s(4).commit_index, 3);
+}
+
+SECTION(5, "Keeping long logs fast");
+
+// In microseconds. We take the fastest of ten, because a busy machine can slow down any one.
+inline std::size_t cost_of_a_command(std::size_t uncommitted_entries) {
+  Server server = server_with(std::vector<Term>(uncommitted_entries, 1));
+  elect(server);
+  auto fastest = std::chrono::steady_clock::duration::max();
+  for (int i = 0; i < 10; ++i) {
+    const auto start = std::chrono::steady_clock::now();
+    server.propose("x=1");
+    take_outbox(server);
+    fastest = std::min(fastest, std::chrono::steady_clock::now() - start);
+  }
+  return static_cast<std::size_t>(fastest / std::chrono::microseconds(1));
+}
+
+TEST(a_command_costs_no_more_in_a_long_log) {
+  const std::size_t in_short_log = cost_of_a_command(1);
+  expect_between("the microseconds for a command after 20,000 entries, against " +
+                     Value(in_short_log).text + " after one",
+                 cost_of_a_command(20'000), 0, 10 * in_short_log + 100);
 }
 
 SECTION(5, "Noticing a lost disk");

@@ -144,8 +144,7 @@ def steps_of(chapter: int) -> tuple[list[Step], TypedProgram]:
             program.copy_files(block)
             names = reader_files.copied_files(block.code())
         elif block.name in ("plain", "draft") and (caption := CAPTION.search(block.body)):
-            program.type_in(block)
-            names = [caption["file"]]
+            names = [caption["file"]] if program.type_in(block) else []
         steps += [Step(block, name, before, program.files[name])
                   for name in names if name in program.final]
     return steps, program

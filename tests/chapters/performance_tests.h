@@ -91,7 +91,8 @@ TEST(a_leader_probes_after_a_loss_and_then_pipelines_again) {
   expect("S2's last index", cluster.s(2).last_index(), 13);
   cluster.sent.clear();
   cluster.propose(6);
-  expect("the entries sent to S2 for six commands after the repair", entries_sent_to_s2(cluster), 6);
+  expect("the entries sent to S2 for six commands after the repair", entries_sent_to_s2(cluster),
+         6);
 }
 
 TEST(a_new_term_starts_without_probes_in_flight) {

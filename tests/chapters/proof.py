@@ -23,13 +23,13 @@ from mutants import CHAPTERS, DELETED_RULE, Case, Files, cases_of, finished
 HERE = Path(__file__).resolve().parent
 OPTIONS = ["-std=c++20", "-D_GLIBCXX_ASSERTIONS", "-fno-exceptions"]  # as in the script `run`
 STANDARD_HEADERS = ("algorithm array charconv chrono deque iostream map memory optional random set "
-                    "string variant vector")
+                    "string variant vector").split()
 # `run` calls this as its compiler. It reuses a program whose sources have not changed.
 CACHING_COMPILER = """#!/usr/bin/env bash
 [[ " $* " =~ \\ -o\\ ([a-z]+)\\  ]] || exit 2
 program=${BASH_REMATCH[1]} variable=CACHED_${BASH_REMATCH[1]}
 [[ ! -f ${!variable} ]] || exec cp "${!variable}" "$program"
-g++ -include "$STANDARD_HEADERS" "$@" && cp "$program" "${!variable}"
+"$COMPILER" -include "$STANDARD_HEADERS" "$@" && cp "$program" "${!variable}"
 """
 
 
@@ -45,14 +45,16 @@ def sources_of(name: str, files: Files) -> Files:
 
 
 class Judge:
-    def __init__(self, directory: Path) -> None:
-        self.directory = directory
+    def __init__(self, directory: Path, compiler: str) -> None:
+        self.directory, self.compiler = directory, compiler
         self.headers = directory / "standard.h"
-        self.headers.write_text("".join(f"#include <{name}>\n" for name in STANDARD_HEADERS.split()))
-        subprocess.run(["g++", *OPTIONS, "-x", "c++-header", self.headers], check=True)
-        self.compiler = directory / "compiler"
-        self.compiler.write_text(CACHING_COMPILER)
-        self.compiler.chmod(0o755)
+        self.headers.write_text("".join(f"#include <{name}>\n" for name in STANDARD_HEADERS))
+        faster = ["-fpch-instantiate-templates"] if "clang" in compiler else []
+        subprocess.run([compiler, *OPTIONS, *faster, "-x", "c++-header", self.headers, "-o",
+                        f"{self.headers}.gch"], check=True)
+        self.wrapper = directory / "compiler"
+        self.wrapper.write_text(CACHING_COMPILER)
+        self.wrapper.chmod(0o755)
 
     def syntax_error(self, case: Case, folder: Path) -> str:
         """This is much cheaper than the tests, and finds most omissions."""
@@ -60,8 +62,8 @@ class Judge:
         for name in ("main.cpp", "server.cpp", "client.cpp"):
             if name in case.files and sources_of(name, case.files) != sources_of(name, original):
                 done = subprocess.run(
-                    ["g++", *OPTIONS, "-include", self.headers, "-fsyntax-only", "-Wfatal-errors",
-                     name], cwd=folder, capture_output=True, encoding="utf-8")
+                    [self.compiler, *OPTIONS, "-include", self.headers, "-fsyntax-only",
+                     "-Wfatal-errors", name], cwd=folder, capture_output=True, encoding="utf-8")
                 if done.returncode != 0:
                     return "the compiler: " + re.findall(r".*error: .*", done.stderr)[0]
         return ""
@@ -72,21 +74,28 @@ class Judge:
             folder = Path(name)
             for file, text in case.files.items():
                 (folder / file).write_text(text, encoding="utf-8")
-            if case.kind in ("listing", "copy") and (error := self.syntax_error(case, folder)):
-                return error
-            variables = {"CXX": str(self.compiler), "STANDARD_HEADERS": str(self.headers),
-                         DELETED_RULE: case.rule}
-            for program in ("main", "server", "client"):
-                key = repr((case.chapter, sorted(sources_of(f"{program}.cpp", case.files).items())))
-                cached = self.directory / hashlib.sha256(key.encode()).hexdigest()
-                variables[f"CACHED_{program}"] = str(cached)
-            done = subprocess.run([HERE / "run", str(case.chapter), folder], capture_output=True,
-                                  env=os.environ | variables, encoding="utf-8", errors="replace")
+            if case.kind in ("listing", "copy") and (
+                    found := self.syntax_error(case, folder)
+                    or self.failed_test(case, folder, "-DWITHOUT_EARLIER_TESTS")):
+                return found
+            return self.failed_test(case, folder)
+
+    def failed_test(self, case: Case, folder: Path, option: str = "") -> str:
+        variables = {"CXX": f"{self.wrapper} {option}", "COMPILER": self.compiler,
+                     "STANDARD_HEADERS": str(self.headers), DELETED_RULE: case.rule}
+        for program in ("main", "server", "client"):
+            tests = None if program == "client" else (case.chapter, option)
+            key = repr((tests, sorted(sources_of(f"{program}.cpp", case.files).items())))
+            cached = self.directory / hashlib.sha256(key.encode()).hexdigest()
+            variables[f"CACHED_{program}"] = str(cached)
+        done = subprocess.run([HERE / "run", str(case.chapter), folder], capture_output=True,
+                              env=os.environ | variables, encoding="utf-8", errors="replace")
         if done.returncode == 0:
             return ""
         if "FAILED: " not in done.stdout or "Reread: " not in done.stdout:
-            sys.exit(f"{case.label}: the tests failed without a report:\n{done.stdout}{done.stderr}")
-        return "the tests: " + done.stdout[done.stdout.index("FAILED: "):].rstrip()
+            sys.exit(f"{case.label}: there is no report:\n{done.stdout}{done.stderr}")
+        judge = "the compiler" if re.search("FAILED: .* not compile", done.stdout) else "the tests"
+        return f"{judge}: " + done.stdout[done.stdout.index("FAILED: "):].rstrip()
 
 
 def read_options() -> argparse.Namespace:
@@ -97,6 +106,7 @@ def read_options() -> argparse.Namespace:
                         help="run only the cases whose label matches")
     parser.add_argument("--sample", type=int, metavar="N", help="run N random cases of each kind")
     parser.add_argument("--seed", type=int, default=1, help="seed for the sample (default: 1)")
+    parser.add_argument("--compiler", default="g++", help="clang++ is faster (default: g++)")
     parser.add_argument("--list", action="store_true", help="list the cases without running them")
     parser.add_argument("-v", "--verbose", action="store_true", help="print each whole report")
     options = parser.parse_args()
@@ -130,7 +140,7 @@ def main() -> None:
 
     counts: Counter[str] = Counter()
     with tempfile.TemporaryDirectory() as directory:
-        judge = Judge(Path(directory))
+        judge = Judge(Path(directory), options.compiler)
         for case in {case.chapter: case for case in cases if case.rule}.values():
             if complaint := judge.complaint(replace(case, rule="")):
                 sys.exit(f"Chapter {case.chapter} fails with all of its rules: {complaint}")

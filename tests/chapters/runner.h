@@ -93,7 +93,7 @@ inline std::string describe_end(int status, const std::string& errors) {
 }
 
 inline void print_failure(const Test& test, const Value& checked, const Value& expected,
- const Value& got) {
+                          const Value& got) {
   std::string name = test.name;
   for (char& c : name) c = c == '_' ? ' ' : c;
   std::printf("\nFAILED: %s\n", name.c_str());

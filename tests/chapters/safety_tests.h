@@ -81,6 +81,16 @@ TEST(a_restart_keeps_the_term_the_vote_and_the_log) {
 #if CHAPTER == 4
 SECTION(4, "Persist before sending");
 
+TEST(the_driver_saves_the_state_that_a_restart_needs) {
+  ::Cluster driver;  // the one in main.cpp
+  driver.run(500);
+  const ServerId leader = driver.leader;
+  driver.crash(leader);
+  driver.restart(leader);
+  expect("the terms in the first leader's log after main.cpp crashes and restarts it",
+         terms_of(driver.machines.at(leader).raft), "1");
+}
+
 PROGRAM_TEST(main_restarts_a_server_from_its_disk) {
   const std::string output = run_main();
   expect_part("the output of main.cpp", output, "restarts");

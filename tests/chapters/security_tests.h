@@ -109,7 +109,8 @@ TEST(a_command_is_checked_when_it_is_applied) {
   database.user = "root";
   database.send("del may/alice");
   database.user = "alice";
-  expect("Alice's write, which follows the revocation in the log", database.ask("safe/x=1"), denied);
+  expect("Alice's write, which follows the revocation in the log", database.ask("safe/x=1"),
+         denied);
 }
 
 TEST(a_session_belongs_to_its_user_even_after_a_snapshot) {

@@ -210,7 +210,8 @@ TEST(a_new_leader_gives_each_lease_its_whole_ttl) {
     database.ask("transfer " + Value(next).text, 3 - next);
   }
   database.tick(900);
-  expect("the lock 900 ticks after a change of leader, with a TTL of 1000", holder(database), "Ada");
+  expect("the lock 900 ticks after a change of leader, with a TTL of 1000", holder(database),
+         "Ada");
   database.tick(200);
   expect("the lock 200 ticks later", holder(database), "nothing");
 }
@@ -220,7 +221,8 @@ SECTION(11, "The whole program");
 TEST(revisions_history_and_leases_survive_a_snapshot) {
   Store store;
   Store other;
-  for (const char* command : {"grant 5", "grant 5", "expire 2 0", "lease 1 x=1", "renew 1", "y=2"}) {
+  for (const char* command :
+       {"grant 5", "grant 5", "expire 2 0", "lease 1 x=1", "renew 1", "y=2"}) {
     store.apply(command);
   }
   for (const char* command : {"grant 9", "lease 1 y=0"}) other.apply(command);
@@ -229,7 +231,8 @@ TEST(revisions_history_and_leases_survive_a_snapshot) {
   other.restore(in);
   expect("the restored history", other.next_change("x", 0), "x=1 at revision 1");
   for (const std::string command : {"get x", "z=1", "grant 5", "expire 1 1", "get x", "get y"}) {
-    expect("the restored store's result for " + command, other.apply(command), store.apply(command));
+    expect("the restored store's result for " + command, other.apply(command),
+           store.apply(command));
   }
 }
 

@@ -4,7 +4,6 @@
 
 #include <cstddef>
 #include <map>
-#include <set>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -17,16 +16,13 @@ struct PlainNetwork {
   using Message = typename decltype(Server::outbox)::value_type;
   using Settings = decltype(Server::settings);
 
-  // Positions in Body, which are the same in every version.
+  // The position in Body, which is the same in every version.
   static constexpr std::size_t append_entries = 2;
-  static constexpr std::size_t install_snapshot = 4;
 
   std::map<unsigned, Server> servers;
-  std::set<unsigned> down;  ///< these servers neither tick nor receive messages
   std::vector<Message> in_flight;
   std::map<unsigned, std::size_t> messages_to;
   std::map<unsigned, std::size_t> entries_to;
-  std::map<unsigned, std::size_t> snapshots_to;
 
   explicit PlainNetwork(const Settings& settings = {}) {
     for (unsigned id = 1; id <= 3; ++id) servers.emplace(id, Server(id, {1, 2, 3}, id, settings));
@@ -40,7 +36,6 @@ struct PlainNetwork {
   void reset_counts() {
     messages_to.clear();
     entries_to.clear();
-    snapshots_to.clear();
   }
 
   /// Does what a driver does after it has handled its input.
@@ -48,7 +43,6 @@ struct PlainNetwork {
     if constexpr (requires { server.flush(); }) server.flush();
     for (Message& message : std::exchange(server.outbox, {})) {
       ++messages_to[message.to];
-      if (message.body.index() == install_snapshot) ++snapshots_to[message.to];
       if (const auto* request = std::get_if<append_entries>(&message.body)) {
         entries_to[message.to] += request->entries.size();
       }
@@ -66,7 +60,7 @@ struct PlainNetwork {
 
   /// Each message gets a turn of its own.
   void deliver(const Message& message) {
-    if (down.contains(message.to) || !servers.contains(message.to)) return;
+    if (!servers.contains(message.to)) return;
     servers.at(message.to).receive(message);
     end_turn(servers.at(message.to));
   }
@@ -88,7 +82,6 @@ struct PlainNetwork {
     for (unsigned i = 0; i < ticks; ++i) {
       hop();
       for (auto& [id, server] : servers) {
-        if (down.contains(id)) continue;
         server.tick();
         end_turn(server);
       }

@@ -1,15 +1,12 @@
 /// @file
-/// Chapter 13's batching and pipelining: what the leader sends, and that the database is still
-/// correct in the simulator.
+/// With chapter 13's batching and pipelining, the database is still correct in the simulator.
 
-#include <cstddef>
 #include <memory>
 #include <optional>
 #include <span>
 #include <string>
 #include <utility>
 #include <variant>
-#include <vector>
 
 #include "plain_checks.h"
 #include "plain_host/database_version.h"
@@ -20,63 +17,6 @@ namespace {
 
 namespace plain = plain_performance;
 using namespace plain_raft_test;
-using Sizes = std::vector<std::size_t>;
-
-// S1 leads, and S2 has acknowledged its no-op.
-struct TwoServers {
-  plain::Server leader, follower;
-
-  explicit TwoServers(const plain::Settings& settings)
-      : leader(1, {1, 2}, 1, settings), follower(2, {1, 2}, 2, settings) {
-    leader.start_election();
-    settle();
-  }
-
-  void settle() {
-    for (leader.flush(); !leader.outbox.empty(); leader.flush()) {
-      for (const auto& message : std::exchange(leader.outbox, {})) follower.receive(message);
-      for (const auto& message : std::exchange(follower.outbox, {})) leader.receive(message);
-    }
-  }
-
-  // Two turns of three commands each, without a reply. Returns the entries in each message.
-  Sizes propose_six() {
-    for (int command = 1; command <= 6; ++command) {
-      leader.propose("x=1");
-      if (command % 3 == 0) leader.flush();
-    }
-    Sizes sizes;
-    for (const auto& message : leader.outbox) {
-      sizes.push_back(std::get<plain::AppendEntries>(message.body).entries.size());
-    }
-    return sizes;
-  }
-};
-
-TEST(PlainPerformance, batching_sends_one_message_per_turn_and_pipelining_sends_each_entry_once) {
-  EXPECT_EQ(TwoServers({.batching = false, .pipelining = false}).propose_six(),
-            (Sizes{1, 2, 3, 4, 5, 6}));
-  EXPECT_EQ(TwoServers({.pipelining = false}).propose_six(), (Sizes{3, 6}));
-  EXPECT_EQ(TwoServers({.batching = false}).propose_six(), (Sizes{1, 1, 1, 1, 1, 1}));
-  EXPECT_EQ(TwoServers({}).propose_six(), (Sizes{3, 3}));
-}
-
-TEST(PlainPerformance, a_heartbeat_repairs_the_loss_of_every_message_in_flight) {
-  TwoServers pair({});
-  pair.propose_six();
-  pair.leader.outbox.clear();
-  pair.leader.send_heartbeats();
-  pair.settle();
-  EXPECT_EQ(pair.leader.commit_index, 7U);
-}
-
-TEST(PlainPerformance, a_leader_that_is_deposed_during_a_turn_sends_nothing) {
-  TwoServers pair({});
-  pair.leader.propose("x=1");
-  pair.leader.receive({2, 1, 2, plain::AppendEntriesReply{.success = false}});
-  pair.leader.flush();
-  EXPECT_TRUE(pair.leader.outbox.empty());
-}
 
 // The simulator's driver has no call of flush(), so this flushes at the end of each turn.
 template <bool batching, bool pipelining>

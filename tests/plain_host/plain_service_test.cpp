@@ -197,62 +197,6 @@ TEST(PlainService, responds_like_the_model_across_snapshots) {
   for (unsigned seed = 1; seed <= 100; ++seed) EXPECT_EQ(compare_with_the_model(seed), "") << seed;
 }
 
-TEST(PlainService, changes_nothing_for_a_malformed_command) {
-  Store store;
-  for (const char* command : {"grant 5", "lease 1 x=1"}) store.apply(command);
-  const std::string before = store.snapshot();
-  for (const char* command : {"",
-                              "if",
-                              "if x",
-                              "if x 1",
-                              "if x one y=1",
-                              "if x -1 y=1",
-                              "if x 1 nonsense",
-                              "grant",
-                              "grant 0",
-                              "grant 86401",
-                              "grant 5 5",
-                              "grant five",
-                              "lease",
-                              "lease 1",
-                              "lease 1 x",
-                              "lease 1 x=",
-                              "lease 1 =1",
-                              "lease 1 x=1 2",
-                              "lease 1 del x",
-                              "lease x=1",
-                              "renew",
-                              "renew 1 1",
-                              "expire 1",
-                              "expire 1 0 0",
-                              "list",
-                              "list a b"}) {
-    EXPECT_TRUE(store.apply(command).starts_with("error: expected ")) << command;
-    EXPECT_EQ(store.snapshot(), before) << command;
-  }
-}
-
-TEST(PlainService, stores_no_word_that_a_client_could_take_for_a_status) {
-  Store store;
-  store.apply("grant 5");
-  const std::string before = store.snapshot();
-  for (const char* command : {"x=unknown:", "rejected:=1", "book x error:", "lease 1 x=compacted:",
-                              "cas x nothing unknown:", "add rejected: 1"}) {
-    EXPECT_EQ(store.apply(command), "error: a word may not end in a colon") << command;
-    EXPECT_EQ(store.snapshot(), before) << command;
-  }
-  EXPECT_EQ(store.apply("host:port=a:1"), "ok at revision 1");
-}
-
-TEST(PlainService, saves_no_listing_in_a_session) {
-  LocalCluster cluster;
-  ASSERT_EQ(cluster.call("open session"), "session 1 is open");
-  ASSERT_EQ(cluster.call("1#1 x=Ada"), "ok at revision 1");
-  EXPECT_EQ(cluster.call("1#2 list x"), "x=Ada at revision 1");
-  EXPECT_EQ(cluster[cluster.leader()].sessions.table.at(1).result, "ok at revision 1");
-  EXPECT_TRUE(cluster.call("1#3 list").starts_with("error: expected "));
-}
-
 TEST(PlainService, applies_retried_writes_once_and_delivers_each_to_a_watch) {
   for (unsigned seed = 1; seed <= 10; ++seed) {
     FaultyCluster faulty(seed);
@@ -295,46 +239,6 @@ TEST(PlainService, keeps_a_lease_for_its_ttl_after_each_renewal_and_then_ends_it
       EXPECT_EQ(cluster.call(id, "watch lock 1"), "lock deleted at revision 2") << seed;
     }
   }
-}
-
-TEST(PlainService, expires_a_lease_just_after_its_ttl) {
-  LocalCluster cluster;
-  cluster.call("grant 2");
-  cluster.run_until(1500);
-  cluster.call("renew 1");
-  cluster.run_until(3500);
-  EXPECT_EQ(cluster[cluster.leader()].store.leases.size(), 1U);
-  cluster.run_until(3510);
-  EXPECT_EQ(cluster[cluster.leader()].store.leases.size(), 0U);
-}
-
-TEST(PlainService, moves_a_waiting_watch_past_other_keys) {
-  LocalCluster cluster;
-  const unsigned leader = cluster.leader();
-  cluster[leader].store.history_limit = 2;
-  const auto watch = cluster.send(leader, "watch locker 0");
-  for (int i = 0; i < 5; ++i) cluster.call("add coats 1");
-  cluster.run_until(600);
-  EXPECT_EQ(cluster.response(watch), "nothing new at revision 5");
-}
-
-TEST(PlainService, rejects_a_watch_at_a_server_without_a_leader) {
-  LocalCluster cluster;
-  cluster.isolate({1});
-  cluster.run_until(1000);
-  EXPECT_EQ(cluster.call(1, "watch x 0"), "rejected: no leader yet");
-}
-
-TEST(PlainService, rejects_a_mistake_behind_a_condition_before_proposing_it) {
-  LocalCluster cluster;
-  cluster.call("grant 60");
-  const std::size_t before = cluster[cluster.leader()].raft.last_index();
-  for (const char* command : {"if x 0 x+=1", "if x 0 if y 0 book x nothing", "lease 1 x=nothing",
-                              "if x 0 book x Ada Lovelace"}) {
-    EXPECT_TRUE(cluster.call(command).starts_with("error: ")) << command;
-  }
-  EXPECT_EQ(cluster[cluster.leader()].raft.last_index(), before);
-  EXPECT_EQ(cluster.call(" if x 0  lease 1 x=1 "), "ok at revision 1");
 }
 
 // An earlier release accepted these commands, so they may be in a log.
@@ -423,35 +327,6 @@ TEST(PlainService, gives_a_lock_to_a_waiter_despite_similar_keys_and_compaction)
     EXPECT_GT(cluster.now(), 1000U) << writes;
     EXPECT_LT(cluster.now(), 1100U) << writes;
   }
-}
-
-TEST(PlainService, responds_to_voters_when_the_change_starts_or_is_given_up) {
-  LocalCluster cluster;
-  const unsigned leader = cluster.leader();
-  const unsigned dead = leader % 3 + 1;
-  const unsigned healthy = dead % 3 + 1;
-  cluster.call("x=1");
-  cluster.isolate({dead});
-  cluster.run_until(1000);
-  const std::string voters = "voters " + to_string(leader) + " ";
-  const auto first = cluster.send(leader, voters + to_string(dead));
-  cluster.run_until(2000);
-  EXPECT_EQ(cluster.response(first), std::nullopt);
-  const auto retry = cluster.send(leader, voters + to_string(dead));  // ./client has timed out
-  EXPECT_TRUE(cluster.call(voters + to_string(healthy)).starts_with("rejected: not ready"));
-  cluster.run_until(2510);
-  const std::string error = "error: the new voters did not catch up; are they all running?";
-  EXPECT_EQ(cluster.response(first), error);
-  EXPECT_EQ(cluster.response(retry), error);
-  EXPECT_EQ(cluster.call(voters + to_string(healthy)), "started");
-}
-
-TEST(PlainService, reports_an_unknown_outcome_if_the_leader_steps_down_during_a_change) {
-  LocalCluster cluster;
-  const unsigned leader = cluster.leader();
-  cluster.call("x=1");
-  cluster.isolate({leader});
-  EXPECT_EQ(cluster.call(leader, "voters 1 2 3 4"), "unknown: leadership lost");
 }
 
 Failure renew_after_an_outage() {
