@@ -44,7 +44,8 @@ void append_http2_frame(char type, char flags, std::string_view stream, std::str
 }  // namespace
 
 GrpcRefusal::GrpcRefusal(std::string_view message) : skip_(http2_preface_size) {
-  append_hpack_field(":status", "200", trailers_);
+  // gRPC clients prefer grpc-status to this one, and other clients must not see a success.
+  append_hpack_field(":status", "404", trailers_);
   append_hpack_field("content-type", "application/grpc", trailers_);
   append_hpack_field("grpc-status", "12", trailers_);  // UNIMPLEMENTED
   append_hpack_field("grpc-message", message, trailers_);

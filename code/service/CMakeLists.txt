@@ -20,6 +20,7 @@ set(OPTION_SOURCES app/load_config.cpp app/option_help.cpp app/option_table.cpp
 set(INPUT_SOURCES app/config_file.cpp app/option_sources.cpp base/duration.cpp
   base/log_line.cpp datadir/identity.cpp http/http_connection.cpp http/http_listener.cpp
   http/http_tls.cpp listener/acceptor.cpp listener/client_protocol.cpp
+  listener/request_scanner.cpp listener/status_rewriter.cpp
   peer/peer_protocol.cpp tls/caller_rules.cpp tls/certificate_names.cpp tls/tls_files.cpp
   tls/tls_options.cpp tls/tls_versions.cpp
   tls/tls_context.cpp tls/tls_policy.cpp tls/tls_relay.cpp tls/tls_stream.cpp)

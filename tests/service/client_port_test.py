@@ -286,6 +286,26 @@ class Listening(SingleMember):
         self.start({"--listen-client-http-urls": "none"})
         self.assertEqual(self.exchange(b"GET /trace HTTP/1.1\r\nHost: example.org\r\n\r\n")[0], 403)
 
+    def test_an_idle_member_keeps_a_thread_that_reads_grpc_requests(self):
+        self.start()
+        threads = [task for task in Path(f"/proc/{self.member.process.pid}/task").glob("*/comm")
+                   if task.read_text(encoding="ascii") == "nexting_thread\n"]
+        if not threads:
+            self.skipTest("this gRPC has no callback threads that sleep")
+        channel = self.channel()
+
+        def all_fall_asleep():
+            for _ in range(10):  # so that their timeouts start together
+                self.put(channel, b"key")
+            for _ in range(65):
+                if all("nanosleep" in one.with_name("wchan").read_text(encoding="ascii")
+                       for one in threads):
+                    return True
+                time.sleep(0.02)
+            return False
+        # One stall of the machine can have the same effect.
+        self.assertLessEqual(sum(all_fall_asleep() for _ in range(5)), 1)
+
     def test_the_startup_check_finds_the_header_guard(self):
         self.start()
         self.assertNotIn("header guard", self.member.log())

@@ -3,6 +3,7 @@
 #include <grpcpp/health_check_service_interface.h>
 
 #include <chrono>
+#include <functional>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -18,6 +19,20 @@
 #include "service/runtime/runtime.h"
 
 namespace raft::service {
+namespace {
+
+// Returns once `busy` has been false for a moment, which covers a request that is passing from one
+// thread to the next, or after two seconds.
+void wait_while(const std::function<bool()>& busy) {
+  using std::chrono::milliseconds;
+  const Clock::time_point deadline = Clock::now() + milliseconds(2000);
+  for (int idle_samples = 0; idle_samples < 10 && Clock::now() < deadline;) {
+    std::this_thread::sleep_for(milliseconds(5));
+    idle_samples = busy() ? 0 : idle_samples + 1;
+  }
+}
+
+}  // namespace
 
 class Process::Ports {
  public:
@@ -58,7 +73,25 @@ class Process::Ports {
                                              options.client_tls);
     if (!done) return done;
     client_server_->accept(over_http_->handoff(options.client_tls), over_http_->handoff({}));
+    accepting_ = true;
     return {};
+  }
+
+  // Takes no new connections, and lets the requests in flight finish. HTTP goes first, because
+  // stop_reading() also affects its connections on the client port.
+  void drain() {
+    if (!accepting_) return;
+    client_server_->stop_accepting();
+    over_http_->stop_accepting();
+    wait_while([this] { return over_http_->has_requests(); });
+    client_server_->stop_reading();
+    // The proposals include those of locks and campaigns.
+    const auto has_proposals = [](const member::Member& member) {
+      return member.statistics().proposals_pending > 0;
+    };
+    wait_while([&] {
+      return client_server_->has_unfinished_calls() || backend_.runtime().query(has_proposals);
+    });
   }
 
   // Ends whatever is under way. The member's thread is still needed for that.
@@ -74,6 +107,7 @@ class Process::Ports {
   AbsentServices absent_;
   std::unique_ptr<GrpcListener> client_server_;
   std::unique_ptr<HttpInterface> over_http_;
+  bool accepting_ = false;
 };
 
 Process::Process() = default;
@@ -101,6 +135,11 @@ std::expected<std::unique_ptr<Process>, std::string> Process::start(
 Process::~Process() {
   if (!ports_) return;
   hand_over();
+  // A member that has failed cannot finish its requests.
+  runtime_->post([](member::Member& member) {
+    if (member.failure()) member.stop_serving();
+  });
+  ports_->drain();
   runtime_->post([](member::Member& member) { member.stop_serving(); });
   ports_.reset();
   runtime_.reset();

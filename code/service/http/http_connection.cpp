@@ -17,6 +17,7 @@
 #include <optional>
 #include <tuple>
 
+#include "service/http/http_exchange.h"
 #include "service/http/http_headers.h"
 #include "service/listener/acceptor.h"
 #include "service/listener/complaint.h"
@@ -77,6 +78,12 @@ class HttpConnections::Connection final : public HttpAnswer,
     report_leaving();
   }
 
+  bool has_request() const {
+    if (state_ == State::receiving) return parser_ && (parser_->got_some() || !input_.empty());
+    if (state_ == State::serving) return !exchange_.events && !exchange_.leaves_on_end_of_input;
+    return state_ == State::finishing;
+  }
+
   void give(unsigned status, std::string_view type, std::string body) override {
     post([this, status, media = std::string(type), text = std::move(body)]() mutable {
       if (state_ == State::serving) respond(status, media, std::move(text));
@@ -127,20 +134,6 @@ class HttpConnections::Connection final : public HttpAnswer,
     finishing,  // the rest of the response is queued
     draining,   // the last response is sent, and input is discarded
     closed
-  };
-
-  // One request and its response.
-  struct Exchange {
-    HttpRequest request = {};
-    std::size_t header_bytes = 0;
-    ResponseHeader response = {};
-    bool head_only = false;
-    bool streaming = false;  // the header of a response in pieces is queued
-    bool events = false;
-    bool leaves_on_end_of_input = false;
-    std::function<void()> left = {};
-
-    const char* stream_type() const { return events ? "text/event-stream" : "application/json"; }
   };
 
   struct Output {
@@ -342,6 +335,7 @@ class HttpConnections::Connection final : public HttpAnswer,
   void respond(unsigned status, std::string_view type, std::string body) {
     const std::string length = fmt::format("Content-Length: {}\r\n", body.size());
     if (exchange_.head_only) body.clear();
+    exchange_.response.keep_alive = exchange_.response.keep_alive && all_.keep_alive_;
     write_last({.head = exchange_.response.text(status, type, length), .body = std::move(body)});
   }
 
@@ -350,7 +344,7 @@ class HttpConnections::Connection final : public HttpAnswer,
     const bool chunked = !exchange_.response.http_1_0;
     Output output = {.body = std::move(piece), .written = std::move(written)};
     if (!std::exchange(exchange_.streaming, true)) {
-      exchange_.response.keep_alive = exchange_.response.keep_alive && chunked;
+      exchange_.response.keep_alive = exchange_.response.keep_alive && chunked && all_.keep_alive_;
       const char* const framing = chunked ? "Transfer-Encoding: chunked\r\n" : "";
       output.head = exchange_.response.text(200, exchange_.stream_type(), framing);
     }
@@ -425,7 +419,7 @@ class HttpConnections::Connection final : public HttpAnswer,
   bool over_limit_;
   State state_ = State::receiving;
   std::uint64_t requests_ = 0;
-  Exchange exchange_;
+  HttpExchange exchange_;
 
   std::array<char, 4096> read_buffer_ = {};
   bool reading_ = false;
@@ -440,6 +434,10 @@ class HttpConnections::Connection final : public HttpAnswer,
 
 void HttpConnections::serve(HttpStream stream, bool over_limit) {
   std::make_shared<Connection>(std::move(stream), over_limit, *this)->start();
+}
+
+bool HttpConnections::has_requests() const {
+  return std::ranges::any_of(open_, &Connection::has_request);
 }
 
 void HttpConnections::close_all() {

@@ -26,6 +26,10 @@ class HttpConnections {
   void serve(boost::asio::ip::tcp::socket socket, const HttpStream::Tls& tls, bool over_limit) {
     serve(HttpStream(std::move(socket), tls), over_limit);
   }
+  /// From now on, each connection closes after its next response.
+  void end_keep_alive() { keep_alive_ = false; }
+  /// Whether a request is arriving or being served. Those that can wait forever do not count.
+  bool has_requests() const;
   void close_all();
 
  private:
@@ -34,6 +38,7 @@ class HttpConnections {
   HttpListener::Handler handler_;
   HttpLimits limits_;
   std::set<Connection*> open_;
+  bool keep_alive_ = true;
   std::uint64_t body_bytes_ = 0;  // of requests that are still arriving
   ThrottledWarning size_warning_;
   ThrottledWarning memory_warning_;

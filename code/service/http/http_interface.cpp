@@ -95,6 +95,16 @@ std::expected<void, std::string> HttpInterface::listen_for_monitoring(
   return {};
 }
 
+void HttpInterface::stop_accepting() {
+  listener_->stop_accepting();
+  for (const auto& listener : more_listeners_) listener->stop_accepting();
+}
+
+bool HttpInterface::has_requests() {
+  return listener_->has_requests() ||
+         std::ranges::any_of(more_listeners_, [](const auto& one) { return one->has_requests(); });
+}
+
 bool HttpInterface::serve_monitoring(const HttpRequest& request, const Answer& answer) {
   const std::string_view target = request.target;
   const std::string_view path = target.substr(0, target.find('?'));

@@ -5,6 +5,7 @@
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
+#include <future>
 #include <list>
 #include <mutex>
 #include <thread>
@@ -31,6 +32,18 @@ class HttpListener::Thread {
   void begin() {
     acceptor_.begin();
     thread_ = std::thread([this] { context_.run(); });
+  }
+  void stop_accepting() {
+    boost::asio::post(context_, [this] {
+      acceptor_.end();
+      connections_.end_keep_alive();
+    });
+  }
+  bool has_requests() {
+    std::packaged_task<bool()> query([this] { return connections_.has_requests(); });
+    std::future<bool> result = query.get_future();
+    boost::asio::post(context_, [own = std::move(query)]() mutable { own(); });
+    return result.get();
   }
   void end() {
     {
@@ -120,6 +133,8 @@ std::expected<std::unique_ptr<HttpListener>, std::string> HttpListener::start(
 HttpListener::HttpListener(std::unique_ptr<Thread> thread) : thread_(std::move(thread)) {}
 HttpListener::~HttpListener() { thread_->end(); }
 HttpHandoff HttpListener::handoff(const TlsFiles& tls) { return thread_->handoff(tls); }
+void HttpListener::stop_accepting() { thread_->stop_accepting(); }
+bool HttpListener::has_requests() { return thread_->has_requests(); }
 std::uint16_t HttpListener::port() const { return thread_->port(); }
 
 }  // namespace raft::service

@@ -106,6 +106,11 @@ class HttpListener {
   /// may outlive the listener, and then closes them.
   HttpHandoff handoff(const TlsFiles& tls);
 
+  /// Closes the ports, and from now on closes each connection after its next response.
+  void stop_accepting();
+  /// Whether a request is arriving or being served. Those that can wait forever do not count.
+  bool has_requests();
+
   /// Of the first address.
   std::uint16_t port() const;
 

@@ -12,10 +12,9 @@
 #include <algorithm>
 #include <boost/asio/post.hpp>
 #include <chrono>
+#include <limits>
 #include <memory>
 #include <mutex>
-#include <set>
-#include <thread>
 #include <utility>
 
 #include "service/base/log_line.h"
@@ -75,20 +74,6 @@ void shut_down(int file, const tcp::endpoint& caller) {
     discard_unread(copy);
   }
   ::close(copy);
-}
-
-// Returns whether the file is a connection to one of these ports.
-bool shut_down_at(const std::set<std::uint16_t>& ports, int file, int how) {
-  if (caller_at(file).port() == 0) return false;
-  const int copy = ::dup(file);
-  if (copy < 0) return false;
-  tcp::endpoint here;
-  auto size = static_cast<socklen_t>(here.capacity());
-  const bool found = caller_at(copy).port() != 0 && ::getsockname(copy, here.data(), &size) == 0 &&
-                     ports.contains(here.port());
-  if (found) ::shutdown(copy, how);
-  ::close(copy);
-  return found;
 }
 
 // Finds clients that have vanished, and keeps an idle watch alive in a NAT gateway's table. The
@@ -186,6 +171,7 @@ error_code Acceptor::bind(const tcp::endpoint& endpoint) {
 void Acceptor::begin() {
   const std::lock_guard lock(hearers_mutex);
   for (Port& port : ports_) {
+    port_numbers_.insert(port.acceptor.local_endpoint().port());
     hearers[port.acceptor.local_endpoint().port()] = [this](asio::ip::address machine) {
       asio::post(context_, [this, machine] { warn(machine); });
     };
@@ -194,7 +180,7 @@ void Acceptor::begin() {
 }
 
 void Acceptor::end() {
-  ends_ = true;
+  if (std::exchange(ends_, true)) return;
   excess_timer_.cancel();
   const std::lock_guard lock(hearers_mutex);
   for (Port& port : ports_) {
@@ -204,20 +190,32 @@ void Acceptor::end() {
   }
 }
 
-void Acceptor::drain(std::chrono::milliseconds grace) {
-  std::set<std::uint16_t> ports;
-  for (const Port& port : ports_) ports.insert(port.acceptor.local_endpoint().port());
-  end();
-  const auto shut_down_all = [&](int how) {
-    bool any = false;
-    for (int file = 0; file <= highest_file_; ++file) any = shut_down_at(ports, file, how) || any;
-    return any;
-  };
-  const auto deadline = std::chrono::steady_clock::now() + grace;
-  while (shut_down_all(SHUT_RD) && std::chrono::steady_clock::now() < deadline) {
-    std::this_thread::sleep_for(std::chrono::milliseconds(5));
+// Like shut_down(), this works on a copy of each file.
+void Acceptor::for_each_connection(const std::function<void(int file)>& use) const {
+  for (int file = 0; file <= highest_file_; ++file) {
+    const int copy = caller_at(file).port() != 0 ? ::dup(file) : -1;
+    if (copy < 0) continue;
+    tcp::endpoint here;
+    auto size = static_cast<socklen_t>(here.capacity());
+    if (caller_at(copy).port() != 0 && ::getsockname(copy, here.data(), &size) == 0 &&
+        port_numbers_.contains(here.port())) {
+      use(copy);
+    }
+    ::close(copy);
   }
-  shut_down_all(SHUT_RDWR);
+}
+
+// epoll reports a socket as readable only once it has this many bytes. The kernel lowers the mark
+// to what the buffer can hold.
+void Acceptor::pause_input() {
+  const int low_water_mark = std::numeric_limits<int>::max();
+  for_each_connection([&](int file) {
+    ::setsockopt(file, SOL_SOCKET, SO_RCVLOWAT, &low_water_mark, sizeof low_water_mark);
+  });
+}
+
+void Acceptor::disconnect_all() {
+  for_each_connection([](int file) { ::shutdown(file, SHUT_RDWR); });
 }
 
 void Acceptor::hang_up_if(const std::function<bool(const tcp::endpoint&)>& chosen) {

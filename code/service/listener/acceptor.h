@@ -15,6 +15,7 @@
 #include <functional>
 #include <list>
 #include <map>
+#include <set>
 #include <string>
 
 #include "service/base/throttled_warning.h"
@@ -51,9 +52,11 @@ class Acceptor {
   std::expected<void, std::string> listen(const std::string& address, const Handler& handler = {});
   void begin();
   void end();
-  /// Calls end(), and ends the input of each connection, whoever owns it now. Blocks until their
-  /// owners have closed them, and after `grace` shuts down the rest.
-  void drain(std::chrono::milliseconds grace);
+  /// Keeps each connection from becoming readable, whichever thread owns it now, unless the client
+  /// closes it or fills its receive buffer. O(open files).
+  void pause_input();
+  /// Shuts down each connection, whichever thread owns it now. O(open files).
+  void disconnect_all();
   /// Shuts down each connection whose remote end is `chosen`, whoever owns it now, and discards
   /// its unread input. O(open files).
   void hang_up_if(const std::function<bool(const boost::asio::ip::tcp::endpoint&)>& chosen);
@@ -94,6 +97,7 @@ class Acceptor {
   };
 
   boost::system::error_code bind(const boost::asio::ip::tcp::endpoint& endpoint);
+  void for_each_connection(const std::function<void(int file)>& use) const;
   void forgive();
   void admit(Socket socket, const Handler& handler);
   Room find_room(int socket, int file);
@@ -106,6 +110,7 @@ class Acceptor {
   int max_excess_;
   Handler handler_;
   std::list<Port> ports_;
+  std::set<std::uint16_t> port_numbers_;  // still known after end()
   int highest_file_ = 0;
   std::map<boost::asio::ip::address, Offender> offenders_;
   std::deque<ExcessConnection> excess_;  // over the limit, oldest first

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <chrono>
+#include <utility>
 
 #include "service/base/log_line.h"
 #include "service/tls/tls_relay.h"
@@ -87,12 +88,18 @@ void ClientCall::count_sent(std::size_t bytes) const {
 
 grpc::ServerUnaryReactor* ClientCall::unary_reactor() {
   if (unary_reactor_ == nullptr) unary_reactor_ = DefaultReactor();
+  delay_shutdown();
   return unary_reactor_;
+}
+
+void ClientCall::delay_shutdown() {
+  if (!std::exchange(delays_shutdown_, true)) ++all_.unfinished_;
 }
 
 // This often runs on the member's thread, so the destructor updates the shared series.
 void ClientCall::record(const grpc::Status& status) {
   code_ = status.error_code();
+  if (delays_shutdown_) --all_.unfinished_;
   if (series_ != nullptr) finished_ = Clock::now();
   if (status.ok() || !log_enabled(Gravity::debug)) return;
   const auto relayed = relayed_client(peer());

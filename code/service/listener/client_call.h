@@ -7,6 +7,7 @@
 #include <grpcpp/support/server_callback.h>
 #include <grpcpp/support/server_interceptor.h>
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -43,6 +44,8 @@ class ClientCalls final : public grpc::ContextAllocator {
   void set_over_limit(const std::string& connection, bool over_limit);
   /// Fills in the counts that gRPC does not have. O(connections with calls).
   void add_counts(CallsOfConnections& sample);
+  /// The number of calls that a shutdown waits for. See ClientCall::delay_shutdown().
+  std::int64_t unfinished() const { return unfinished_; }
 
  private:
   friend class ClientCall;
@@ -61,6 +64,7 @@ class ClientCalls final : public grpc::ContextAllocator {
   ThrottledWarning call_warning_;
   ThrottledWarning stream_warning_;
   ThrottledWarning memory_warning_;
+  std::atomic<std::int64_t> unfinished_ = 0;
 
   std::mutex mutex_;  // guards the rest; the maps are keyed by connection
   Admission admission_;
@@ -97,6 +101,8 @@ class ClientCall final : public grpc::CallbackServerContext {
   /// The reactor of a unary call that needs none of its own. Get it before another thread can
   /// finish the call.
   grpc::ServerUnaryReactor* unary_reactor();
+  /// Makes a graceful shutdown wait for finish(). unary_reactor() does this too.
+  void delay_shutdown();
   /// Finishes unary_reactor().
   void finish(const grpc::Status& status) { finish(*unary_reactor(), status); }
 
@@ -114,6 +120,7 @@ class ClientCall final : public grpc::CallbackServerContext {
   bool is_stream_ = false;
   bool past_limit_ = false;  // on connections or streams, so every `hold` fails
   bool refused_ = false;
+  bool delays_shutdown_ = false;
   grpc::ServerUnaryReactor* unary_reactor_ = nullptr;
 
   std::string_view method_;

@@ -8,11 +8,13 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
 #include <cerrno>
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
+#include <future>
 #include <limits>
 #include <mutex>
 #include <set>
@@ -20,8 +22,10 @@
 #include <utility>
 
 #include "service/base/log_line.h"
+#include "service/listener/callback_waker.h"
 #include "service/listener/client_call.h"
 #include "service/listener/connection_router.h"
+#include "service/listener/first_request.h"
 #include "service/listener/header_probe.h"
 #include "service/tls/tls_policy.h"
 #include "service/tls/tls_relay.h"
@@ -37,6 +41,9 @@ constexpr std::size_t most_bytes_waiting = std::size_t{256} << 20;
 // leave room for Cancellations::max_backlog calls, so that we close the guilty connection first.
 constexpr std::size_t most_bytes_waiting = std::size_t{768} << 20;
 #endif
+
+constexpr std::chrono::milliseconds goaway_period{250};
+constexpr std::chrono::milliseconds close_timeout{500};
 
 // More than any request may have, so that the limit is told in etcd's words.
 int most_bytes_received(std::size_t per_request) {
@@ -93,6 +100,7 @@ void warn_if_unguarded(grpc::Server& server) {
 
 GrpcListener::GrpcListener(const Settings& settings)
     : handshake_timeout_(settings.limits.greeting),
+      max_streams_(settings.limits.streams),
       http2_(settings.http_has_own_tls_port ? Http2::preferred : Http2::for_grpc_clients),
       acceptor_(context_, share_of_clients, [this](Acceptor::Socket socket, bool over_limit) {
         if (tls_) return route_tls(std::move(socket), over_limit);
@@ -153,6 +161,7 @@ std::expected<std::unique_ptr<GrpcListener>, std::string> GrpcListener::start(
       std::jthread([self = made.get(), statistics = CallStatistics()](const std::stop_token& stop) {
         self->watch_for_floods(stop, statistics);
       });
+  made->callback_waker_ = start_callback_waker(made->channel());
   return made;
 }
 
@@ -160,7 +169,10 @@ void GrpcListener::accept(HttpHandoff http, HttpHandoff plaintext_http) {
   http_ = std::move(http);
   plaintext_http_ = std::move(plaintext_http);
   acceptor_.begin();
-  thread_ = std::thread([this] { context_.run(); });
+  thread_ = std::thread([this] {
+    const auto work = boost::asio::make_work_guard(context_);  // it outlasts stop_accepting()
+    context_.run();
+  });
 }
 
 std::shared_ptr<grpc::Channel> GrpcListener::channel() {
@@ -172,7 +184,10 @@ std::shared_ptr<grpc::Channel> GrpcListener::channel() {
 void GrpcListener::route(const HttpHandoff& http, Acceptor::Socket socket, bool over_limit) {
   const auto serve = [this, &http, over_limit](Acceptor::Socket routed, ClientProtocol kind) {
     if (kind == ClientProtocol::http) return http(routed.release(), over_limit);
-    serve_grpc(std::move(routed), over_limit);
+    check_first_request(std::move(routed), max_streams_,
+                        [this, over_limit](Acceptor::Socket checked, const std::string& received) {
+                          serve_grpc(std::move(checked), received, over_limit);
+                        });
   };
   route_connection(std::move(socket), handshake_timeout_, serve);
 }
@@ -189,14 +204,12 @@ void GrpcListener::route_tls(Acceptor::Socket socket, bool over_limit) {
   route_tls_connection(std::move(socket), *tls_, http2_, handshake_timeout_, serve);
 }
 
-void GrpcListener::serve_grpc(Acceptor::Socket socket, bool over_limit) {
+void GrpcListener::serve_grpc(Acceptor::Socket socket, const std::string& received,
+                              bool over_limit) {
   const auto address = caller_at(socket.native_handle());
   if (address.port() == 0) return;  // already disconnected
   calls_->set_over_limit(grpc_name_of(address), over_limit);
-  boost::system::error_code ignored;  // if it has gone already, gRPC will see that
-  socket.native_non_blocking(true, ignored);
-  socket.set_option(boost::asio::ip::tcp::no_delay(true), ignored);
-  give_to_grpc(socket.release());
+  give_to_grpc(socket.release(), received);
 }
 
 void GrpcListener::serve_grpc_tls(Acceptor::Socket socket, std::unique_ptr<TlsStream> tls,
@@ -229,10 +242,14 @@ void GrpcListener::serve_grpc_tls(Acceptor::Socket socket, std::unique_ptr<TlsSt
   ::close(pair[1]);
 }
 
-void GrpcListener::give_to_grpc(int socket) {
+void GrpcListener::give_to_grpc(int socket, const std::string& received) {
   grpc::experimental::ExternalConnectionAcceptor::NewConnectionParameters accepted;
   accepted.listener_fd = acceptor_.listening_socket();  // newer versions of gRPC reject -1
   accepted.fd = socket;
+  if (!received.empty()) {
+    const grpc::Slice bytes(received);
+    accepted.read_buffer = grpc::ByteBuffer(&bytes, 1);
+  }
   grpc_->HandleNewConnection(&accepted);
 }
 
@@ -280,18 +297,42 @@ void GrpcListener::expel(const Cancellations::Offenders& offenders) {
   });
 }
 
+void GrpcListener::run_on_thread(const std::function<void()>& task) {
+  std::packaged_task<void()> packaged(task);
+  const std::future<void> done = packaged.get_future();
+  boost::asio::post(context_, [own = std::move(packaged)]() mutable { own(); });
+  done.wait();
+}
+
+void GrpcListener::stop_accepting() {
+  run_on_thread([this] { acceptor_.end(); });
+}
+
+// gRPC sends GOAWAY only from Shutdown(). From then on it fails each call that it reads with
+// CANCELLED, which clients do not retry, and which closes the watches of etcd's clients for good.
+void GrpcListener::stop_reading() {
+  run_on_thread([this] { acceptor_.pause_input(); });
+}
+
+bool GrpcListener::has_unfinished_calls() const { return calls_->unfinished() > 0; }
+
 GrpcListener::~GrpcListener() {
   flood_watcher_ = {};
+  callback_waker_ = {};
   if (thread_.joinable()) {
-    // During Shutdown(), gRPC fails new calls with CANCELLED, which closes the watches of etcd's
-    // clients for good. They retry after a closed connection, so close the connections first.
-    boost::asio::post(context_, [this] {
-      acceptor_.drain(std::chrono::milliseconds(100));
-      context_.stop();
-    });
+    stop_accepting();
+    context_.stop();
     thread_.join();
   }
-  if (server_) server_->Shutdown(std::chrono::system_clock::now());
+  if (!server_) return;
+  // The first GOAWAY stops new calls. At the deadline, a second one names the last call that was
+  // read. gRPC would wait forever for a client that does not read that.
+  const auto shutdown = std::async(std::launch::async, [this] {
+    server_->Shutdown(std::chrono::system_clock::now() + goaway_period);
+  });
+  if (shutdown.wait_for(goaway_period + close_timeout) != std::future_status::ready) {
+    acceptor_.disconnect_all();
+  }
 }
 
 }  // namespace raft::service

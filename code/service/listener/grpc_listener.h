@@ -9,7 +9,9 @@
 
 #include <boost/asio/io_context.hpp>
 #include <chrono>
+#include <cstdint>
 #include <expected>
+#include <functional>
 #include <memory>
 #include <stop_token>
 #include <string>
@@ -49,13 +51,21 @@ class GrpcListener {
   static std::expected<std::unique_ptr<GrpcListener>, std::string> start(
       const Settings& settings, const std::vector<grpc::Service*>& services,
       grpc::CallbackGenericService& others);
-  /// Ends the calls that are under way, and waits for them.
+  /// Sends GOAWAY, ends the remaining calls with UNAVAILABLE, and waits for them. Clients retry
+  /// the calls that were not read, so call stop_reading() a while before.
   ~GrpcListener();
 
   /// Starts to accept connections. To be called once.
   /// @param http            takes the connections that are not gRPC
   /// @param plaintext_http  takes those of the `plaintext_addresses`
   void accept(HttpHandoff http, HttpHandoff plaintext_http = {});
+
+  /// Closes the ports. Open connections are still served. Call it after accept().
+  void stop_accepting();
+  /// Leaves further requests unread, but still sends responses. Call it after stop_accepting().
+  void stop_reading();
+  /// Whether a unary call is waiting for its response. Locks and campaigns do not count.
+  bool has_unfinished_calls() const;
 
   /// A way to the same services without a socket, and without a limit on responses.
   std::shared_ptr<grpc::Channel> channel();
@@ -66,13 +76,15 @@ class GrpcListener {
                                           const Acceptor::Handler& handler);
   void route(const HttpHandoff& http, Acceptor::Socket socket, bool over_limit);
   void route_tls(Acceptor::Socket socket, bool over_limit);
-  void serve_grpc(Acceptor::Socket socket, bool over_limit);
+  void serve_grpc(Acceptor::Socket socket, const std::string& received, bool over_limit);
   void serve_grpc_tls(Acceptor::Socket socket, std::unique_ptr<TlsStream> tls, bool over_limit);
-  void give_to_grpc(int socket);
+  void give_to_grpc(int socket, const std::string& received = {});
   void watch_for_floods(const std::stop_token& stop, CallStatistics statistics);
+  void run_on_thread(const std::function<void()>& task);
   void expel(const Cancellations::Offenders& offenders);
 
   std::chrono::milliseconds handshake_timeout_;
+  std::uint32_t max_streams_;
   Http2 http2_;
   ClientCalls* calls_ = nullptr;  // owned by the server
   HttpHandoff http_;
@@ -88,6 +100,7 @@ class GrpcListener {
   Acceptor acceptor_;
   std::thread thread_;
   std::jthread flood_watcher_;  // a sample of many connections is too slow for the other thread
+  std::jthread callback_waker_;
 };
 
 }  // namespace raft::service

@@ -40,6 +40,7 @@ class RangeCall final : public Unary {
         read_(std::move(read)),
         context_(backend.context_of(call)),
         response_(response) {
+    call_.delay_shutdown();
     backend_.runtime().post([this](member::Member& member) {
       backend_.shares().ask(connection_, [this, &member] { start(member); });
     });

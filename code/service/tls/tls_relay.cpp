@@ -19,11 +19,13 @@
 #include <functional>
 #include <map>
 #include <mutex>
+#include <span>
 #include <thread>
 #include <tuple>
 #include <utility>
 
 #include "core/ensure.h"
+#include "service/listener/status_rewriter.h"
 
 namespace raft::service {
 namespace {
@@ -128,7 +130,10 @@ class Relay : public std::enable_shared_from_this<Relay> {
 
   void read_client() {
     const auto [status, size] = tls_->read(buffer());
-    if (status == Status::done) return write_server({buffer().data(), size});
+    if (status == Status::done) {
+      const std::string_view bytes(buffer().data(), size);
+      return statuses_.from_client(bytes) ? write_server(bytes) : close();
+    }
     if (status != Status::ended) return retry(status, &Relay::read_client);
     ::shutdown(server_.native_handle(), SHUT_WR);
     close_soon();
@@ -151,7 +156,10 @@ class Relay : public std::enable_shared_from_this<Relay> {
 
   void read_server() {
     const ssize_t size = ::recv(server_.native_handle(), buffer().data(), buffer().size(), 0);
-    if (size > 0) return write_client({buffer().data(), static_cast<std::size_t>(size)});
+    if (size > 0) {
+      const std::span bytes(buffer().data(), static_cast<std::size_t>(size));
+      return statuses_.from_server(bytes) ? write_client({bytes.data(), bytes.size()}) : close();
+    }
     if (size < 0 && errno == EAGAIN) {
       return when(server_, Descriptor::wait_read, &Relay::read_server);
     }
@@ -189,6 +197,7 @@ class Relay : public std::enable_shared_from_this<Relay> {
   bool lingering_ = false;
   std::unique_ptr<TlsStream> tls_;
   ClientRegistration registration_;
+  http2::StatusRewriter statuses_;
   std::string for_server_;  // read and not yet written
   std::string for_client_;
 };

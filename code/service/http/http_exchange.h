@@ -1,0 +1,26 @@
+#pragma once
+/// @file
+/// The state of one HTTP request and its response.
+
+#include <cstddef>
+#include <functional>
+
+#include "service/http/http_headers.h"
+#include "service/http/http_listener.h"
+
+namespace raft::service {
+
+struct HttpExchange {
+  HttpRequest request = {};
+  std::size_t header_bytes = 0;
+  ResponseHeader response = {};
+  bool head_only = false;
+  bool streaming = false;  ///< the header of a response in pieces is queued
+  bool events = false;
+  bool leaves_on_end_of_input = false;
+  std::function<void()> left = {};
+
+  const char* stream_type() const { return events ? "text/event-stream" : "application/json"; }
+};
+
+}  // namespace raft::service

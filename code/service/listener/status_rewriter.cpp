@@ -1,0 +1,54 @@
+#include "service/listener/status_rewriter.h"
+
+namespace raft::service::http2 {
+namespace {
+
+using std::string_view_literals::operator""sv;
+
+// The status is the first field of a response. None of these forms changes HPACK's dynamic table.
+constexpr char indexed_200 = '\x88';
+constexpr char indexed_400 = '\x8c';
+constexpr std::string_view literal_200 = "\0\7:status\003200"sv;
+constexpr std::string_view literal_415 = "\0\7:status\003415"sv;
+
+}  // namespace
+
+bool StatusRewriter::from_client(std::string_view bytes) {
+  for (const auto& [stream, is_grpc] : requests_.scan(bytes)) {
+    if (!is_grpc) waiting_.insert(stream);
+  }
+  return waiting_.size() <= max_waiting;
+}
+
+bool StatusRewriter::from_server(std::span<char> bytes) {
+  bool rewritten = true;
+  const auto visit = [&](const FrameHeader& frame, std::size_t offset, std::string_view part) {
+    if (frame.type != FrameType::headers || !waiting_.contains(frame.stream)) return;
+    const auto start = static_cast<std::size_t>(part.data() - bytes.data());
+    const bool plain = !frame.has(padded_flag) && !frame.has(priority_flag) && !part.empty();
+    if (!plain || !rewrite(frame.stream, offset, bytes.subspan(start, part.size()))) {
+      rewritten = false;
+    }
+  };
+  responses_.read({bytes.data(), bytes.size()}, visit);
+  return rewritten;
+}
+
+// Returns false if the status has a form that is unknown here.
+bool StatusRewriter::rewrite(std::uint32_t stream, std::size_t offset, std::span<char> part) {
+  if (offset == 0 && part.front() == indexed_200) {
+    part.front() = indexed_400;
+    waiting_.erase(stream);
+    return true;
+  }
+  for (char& byte : part) {
+    if (offset >= literal_200.size() || byte != literal_200[offset]) return false;
+    byte = literal_415[offset];
+    if (++offset < literal_200.size()) continue;
+    waiting_.erase(stream);
+    break;
+  }
+  return true;
+}
+
+}  // namespace raft::service::http2
