@@ -5,10 +5,12 @@
 #include <openssl/rand.h>
 
 #include <array>
-#include <chrono>
+#include <cstddef>
+#include <iterator>
 #include <memory>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "core/ensure.h"
 
@@ -16,7 +18,7 @@ namespace raft::service {
 namespace {
 
 // Each waits for those before it; who is behind so many has given up before.
-constexpr int most_waiting = 100;
+constexpr std::size_t most_waiting = 100;
 
 // Nobody's: what is compared where there is no hash, so that the time does not tell who exists.
 constexpr const char* nobodys = "$2b$10$CCCCCCCCCCCCCCCCCCCCC.";
@@ -60,25 +62,45 @@ bool fits(const std::string& password, const std::string& hash) {
 PasswordThread::PasswordThread(unsigned cost) : cost_(cost), thread_([this] { work(); }) {}
 
 PasswordThread::~PasswordThread() {
-  tasks_.add([this] { leaves_ = true; });
+  {
+    const std::lock_guard lock(mutex_);
+    stopping_ = true;
+  }
+  changed_.notify_one();
   thread_.join();
 }
 
-bool PasswordThread::add(Task task) {
-  if (waiting_.fetch_add(1) >= most_waiting) {
-    --waiting_;
-    return false;
-  }
-  tasks_.add([this, todo = std::move(task)] {
-    todo();
-    --waiting_;
-  });
+bool PasswordThread::add(Job job) {
+  const std::lock_guard lock(mutex_);
+  if (waiting_.size() >= most_waiting) return false;
+  waiting_.push_back(std::move(job));
+  changed_.notify_one();
   return true;
 }
 
 void PasswordThread::work() {
-  while (!leaves_) {
-    for (const Task& task : tasks_.take(Clock::now() + std::chrono::hours(1))) task();
+  while (const std::optional<Job> job = next_job()) job->run();
+}
+
+// Returns nothing once the thread is stopping and no job is left.
+std::optional<PasswordThread::Job> PasswordThread::next_job() {
+  for (std::optional<Job> next;;) {
+    std::unique_lock lock(mutex_);
+    changed_.wait(lock, [this] { return stopping_ || !waiting_.empty(); });
+    if (waiting_.empty()) return std::nullopt;
+    std::vector<Job> abandoned;
+    for (Job& job : std::exchange(waiting_, {})) {
+      job.abandoned() ? abandoned.push_back(std::move(job)) : waiting_.push_back(std::move(job));
+    }
+    // If clients are timing out, the oldest one is about to, and its check would be wasted too.
+    if (!waiting_.empty()) {
+      const auto chosen = abandoned.empty() ? waiting_.begin() : std::prev(waiting_.end());
+      next = std::move(*chosen);
+      waiting_.erase(chosen);
+    }
+    lock.unlock();
+    for (const Job& job : abandoned) job.discard();
+    if (next) return next;
   }
 }
 

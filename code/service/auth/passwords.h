@@ -6,8 +6,10 @@
 /// It is slow here, too, so a thread of its own does it, one password after the other. That also
 /// bounds how fast anybody can guess at this member, and no guessing keeps it from its work.
 
-#include <atomic>
+#include <condition_variable>
+#include <deque>
 #include <functional>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <thread>
@@ -27,21 +29,30 @@ bool fits(const std::string& password, const std::string& hash);
 /// For use from any thread.
 class PasswordThread {
  public:
+  /// The work for one call. The thread calls either `run` or `discard`, once.
+  struct Job {
+    std::function<bool()> abandoned;  ///< whether the client has given up; must not block
+    Task run;
+    Task discard;
+  };
+
   explicit PasswordThread(unsigned cost);
   /// Ends when nobody waits any more.
   ~PasswordThread();
 
   unsigned cost() const { return cost_; }
-  /// Does this soon, on its thread. False, if too many wait already.
-  [[nodiscard]] bool add(Task task);
+  /// Queues the job. Returns false, without calling it, if the queue is full.
+  [[nodiscard]] bool add(Job job);
 
  private:
   void work();
+  std::optional<Job> next_job();
 
   unsigned cost_;
-  Tasks tasks_;
-  std::atomic<int> waiting_ = 0;
-  bool leaves_ = false;  // set and read by the thread itself
+  std::mutex mutex_;  // guards the next two
+  std::deque<Job> waiting_;
+  bool stopping_ = false;
+  std::condition_variable changed_;
   std::thread thread_;
 };
 

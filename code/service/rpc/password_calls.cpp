@@ -16,6 +16,13 @@ grpc::Status login_status(store::Error error) {
   return {grpc::StatusCode::UNAVAILABLE, status.error_message() + "; retry the login"};
 }
 
+// The call is canceled when its client disconnects or its deadline passes.
+PasswordThread::Job password_job(ClientCall& call, Task run) {
+  return {.abandoned = [&call] { return call.IsCancelled(); },
+          .run = std::move(run),
+          .discard = [&call] { call.finish(status_of(store::Error::canceled)); }};
+}
+
 }  // namespace
 
 Unary* PasswordCalls::authenticate(ClientCall& call,
@@ -34,11 +41,12 @@ Unary* PasswordCalls::authenticate(ClientCall& call,
     const auto found = users.users().find(request.name());
     const std::string hash = found == users.users().end() ? "" : found->second.password_hash;
     const security::Recognised user{request.name(), users.revision()};
-    const bool queued = passwords_.add([this, &request, &response, &call, context, hash, user] {
+    const auto check = [this, &request, &response, &call, context, hash, user] {
       if (fits(request.password(), hash)) return issue_token(user, context, response, call);
       call.finish(status_of(store::Error::auth_failed));
-    });
-    if (!queued) call.finish(login_status(store::Error::too_many_requests));
+    };
+    if (passwords_.add(password_job(call, check))) return;
+    call.finish(login_status(store::Error::too_many_requests));
   };
   const member::InspectRequest catch_up{member::Privilege::anyone, /*linearizable=*/true};
   backend_.runtime().submit(catch_up, context, look_up);
@@ -89,7 +97,8 @@ Unary* PasswordCalls::set_password(ClientCall& call, const std::string& password
   };
   const auto enqueue = [this, &call, hash_and_store](const member::Response& permitted) {
     if (!permitted.result) return call.finish(status_of(permitted.result.error()));
-    if (!passwords_.add(hash_and_store)) call.finish(status_of(store::Error::too_many_requests));
+    if (passwords_.add(password_job(call, hash_and_store))) return;
+    call.finish(status_of(store::Error::too_many_requests));
   };
   backend_.runtime().submit(member::InspectRequest{member::Privilege::root}, context, enqueue);
   return reactor;
