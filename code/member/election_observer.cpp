@@ -84,7 +84,14 @@ void ElectionObserver::watch_from(store::Revision revision) {
     }
     self->next();
   };
-  stream_ = member_.open_watch_stream({on_responses});
+  WatchSink sink{on_responses};
+  if (sink_.on_unavailable) {
+    sink.on_unavailable = [self = shared_from_this()](store::Error error) {
+      self->stop();
+      self->sink_.on_unavailable(error);
+    };
+  }
+  stream_ = member_.open_watch_stream(std::move(sink));
   const store::Range all = all_in(election_);
   const store::WatchCreate watch{all.key, all.range_end, revision};
   member_.submit(CreateWatchRequest{*stream_, watch}, context_, [](const Response&) {});

@@ -16,11 +16,13 @@ namespace raft::member {
 /// A client of the member, on the member's thread. It runs until stop() or an error.
 class ElectionObserver : public std::enable_shared_from_this<ElectionObserver> {
  public:
-  /// Both are called from Member::deliver(), and neither after stop().
+  /// These are called from Member::deliver(), and never after stop().
   struct Sink {
     /// Receives the leader's key. Nothing follows until next().
     std::function<void(const Header&, const store::KeyValue&)> on_leader = {};
     std::function<void(store::Error)> on_error = {};
+    /// If set, it replaces `on_error` in the cases of WatchSink::on_unavailable.
+    std::function<void(store::Error)> on_unavailable = {};
   };
 
   static std::shared_ptr<ElectionObserver> start(Member& member, std::string election,

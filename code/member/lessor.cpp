@@ -35,9 +35,9 @@ void Lessor::update() {
   term_ = core_.raft.term();
   expiries_ = store::LeaseDeadlines(core_.store().leases(), core_.now.monotonic);
   for (const store::Lease& lease : core_.store().leases().all()) {
-    timers_[lease.id] = {.started = core_.now.monotonic,
-                         .checkpoint = lease.remaining != 0 ? ++last_checkpoint_ : 0,
-                         .checkpointed = lease.remaining};
+    timers_[lease.id] = {.started = core_.now.monotonic, .checkpointed = lease.remaining};
+    // rule: inherit-checkpoints
+    if (lease.remaining != 0) timers_[lease.id].checkpoint = ++last_checkpoint_;
     // Checkpoint early, so that even a short-lived leader uses up some of the lease.
     schedule_checkpoint(lease.id, seconds(1));
   }

@@ -26,7 +26,8 @@ std::string cancel_reason(store::Error error) {
 }  // namespace
 
 store::StreamId WatchDispatcher::open(WatchSink sink) {
-  streams_[++last_id_].sink = std::make_shared<WatchSink>(std::move(sink));
+  streams_[++last_id_] = {.sink = std::make_shared<WatchSink>(std::move(sink)),
+                          .predates_auth = !core_.users().enabled()};
   return last_id_;
 }
 
@@ -51,6 +52,7 @@ void WatchDispatcher::reject(store::StreamId id, store::Error error) {
   const bool temporary = store::describe(error).code == store::StatusCode::unavailable;
   // rule: outage-ends-stream
   if (temporary && sink->on_unavailable) return sink->on_unavailable(error);
+  if (error == store::Error::user_empty && stream->second.predates_auth) require_login(id, error);
   watches_.refuse(id, cancel_reason(error), core_.store());
   wake(id);
 }
@@ -138,12 +140,24 @@ void WatchDispatcher::refresh_caller(Stream& stream) const {
   if (caller) stream.caller = *caller;
 }
 
+// A stream's credentials are fixed when it opens, so the client needs a new stream.
+void WatchDispatcher::require_login(store::StreamId id, store::Error error) {
+  Stream& stream = streams_.at(id);
+  if (!stream.sink->on_unavailable || std::exchange(stream.needs_login, true)) return;
+  logged_out_.emplace_back(id, error);
+}
+
 void WatchDispatcher::recheck_permissions() {
   const security::Users& users = core_.users();
   if (std::exchange(checked_revision_, users.revision()) == users.revision()) return;
   for (auto& [id, stream] : streams_) refresh_caller(stream);
-  wake(watches_.end_where([this](store::StreamId id, const store::WatchCreate& watch) {
-    return denial(streams_.at(id).caller, watch);
+  wake(watches_.end_where([&](store::StreamId id, const store::WatchCreate& watch) {
+    const security::Caller& caller = streams_.at(id).caller;
+    auto error = users.objection_to(caller);
+    if (error == store::Error::auth_old_revision) error = store::Error::invalid_auth_token;
+    // rule: new-login-ends-stream
+    if (error && error != store::Error::permission_denied) require_login(id, *error);
+    return denial(caller, watch);
   }));
 }
 
@@ -152,13 +166,17 @@ void WatchDispatcher::deliver() {
     const auto stream = streams_.find(id);
     if (stream != streams_.end()) std::shared_ptr(stream->second.sink)->on_leader_lost();
   }
+  for (const auto& [id, error] : std::exchange(logged_out_, {})) {
+    const auto stream = streams_.find(id);
+    if (stream != streams_.end()) std::shared_ptr(stream->second.sink)->on_unavailable(error);
+  }
   if (core_.store().has_backlog()) return;
   for (const store::StreamId id : std::exchange(ready_, {})) deliver(id);
 }
 
 void WatchDispatcher::deliver(store::StreamId id) {
   const auto found = streams_.find(id);
-  if (found == streams_.end()) return;
+  if (found == streams_.end() || found->second.needs_login) return;
   Stream& stream = found->second;
   stream.queued = false;
   std::vector<store::WatchResponse> batch;

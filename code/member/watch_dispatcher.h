@@ -1,13 +1,14 @@
 #pragma once
 /// @file
-/// Delivers watch responses (store/watches.h) to their streams, with flow control, and cancels the
-/// watches of users who lose their permission.
+/// Delivers watch responses (store/watches.h) to their streams, with flow control. It cancels the
+/// watches of users who lose their permission, and ends the streams of clients that must log in.
 
 #include <cstddef>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "member/core.h"
@@ -46,7 +47,7 @@ class WatchDispatcher {
   void tick(bool leader_lost);
   /// Calls the sinks.
   void deliver();
-  bool has_work() const { return !ready_.empty() || !leaderless_.empty(); }
+  bool has_work() const { return !ready_.empty() || !leaderless_.empty() || !logged_out_.empty(); }
 
  private:
   struct Stream {
@@ -56,6 +57,8 @@ class WatchDispatcher {
     bool queued = false;  // in ready_
     bool busy = false;    // its last responses are not acknowledged
     bool told_leader_lost = false;
+    bool predates_auth = false;  // authentication was off when it was opened
+    bool needs_login = false;    // it gets no more responses
   };
 
   void wake(store::StreamId id);
@@ -63,6 +66,7 @@ class WatchDispatcher {
   std::optional<std::string> denial(const security::Caller& caller,
                                     const store::WatchCreate& watch) const;
   void refresh_caller(Stream& stream) const;
+  void require_login(store::StreamId id, store::Error error);
   void recheck_permissions();
   void deliver(store::StreamId id);
 
@@ -71,6 +75,7 @@ class WatchDispatcher {
   std::map<store::StreamId, Stream> streams_;
   std::vector<store::StreamId> ready_;  // may have responses
   std::vector<store::StreamId> leaderless_;
+  std::vector<std::pair<store::StreamId, store::Error>> logged_out_;
   store::StreamId last_id_ = 0;
   security::RolesRevision checked_revision_ = 0;
 };

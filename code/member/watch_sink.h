@@ -18,9 +18,10 @@ struct WatchSink {
   /// If set, it is called once when the member has had no leader for an election timeout. The
   /// client should then try another member (etcd's `hasleader`).
   std::function<void()> on_leader_lost = {};
-  /// A watch could not be created for a temporary reason. End the whole stream with this error, so
-  /// that the client resumes its watches on a new one. If this is not set, the watch is canceled,
-  /// which etcd's clients treat as final.
+  /// A watch could not be created for a temporary reason, or the client must log in again
+  /// (`user_empty`, `invalid_auth_token`). End the whole stream as unavailable, so that the client
+  /// resumes its watches on a new one. If this is not set, the watches are canceled, which etcd's
+  /// clients treat as final.
   std::function<void(store::Error)> on_unavailable = {};
 };
 

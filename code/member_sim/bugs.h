@@ -28,6 +28,8 @@ inline constexpr auto known_bugs = std::to_array<Bug>({
      "Lease IDs come from a counter in the store, so they repeat after a restore."},
     {"responds-before-applying", "respond-after-apply", Guarantee::apply_before_response,
      "A follower passes on the leader's response to a write that it has not applied yet."},
+    {"stale-read", "read-index", Guarantee::strict_serializability,
+     "A member serves a linearizable read from its own store, without asking the leader."},
     {"renewal-outlives-revocation", "revision-before-renewal", Guarantee::lease_status,
      "A renewal's header has the revision at the time of the response, which can follow the "
      "revocation."},
@@ -42,6 +44,9 @@ inline constexpr auto known_bugs = std::to_array<Bug>({
      "leader."},
     {"lease-never-expires", "lease-checkpoints", Guarantee::lease_expiry,
      "Each new leader restarts every lease's timer, so leader changes extend a lease forever."},
+    {"forgets-inherited-checkpoint", "inherit-checkpoints", Guarantee::lease_duration,
+     "A new leader renews a lease without clearing its predecessor's checkpoint, so the next "
+     "leader ends the lease early."},
     {"used-token-expires", "use-renews-token", Guarantee::token_validity,
      "Using a simple token does not renew it."},
     {"compacts-too-early", "keep-retention-period", Guarantee::history_retention,
@@ -64,6 +69,9 @@ inline constexpr auto known_bugs = std::to_array<Bug>({
      "A watch that cannot be created during an outage is canceled, which clients treat as final."},
     {"password-change-cancels-watch", "watch-keeps-credentials", Guarantee::watch_survival,
      "A password change cancels the watches of a client whose certificate is still valid."},
+    {"new-login-cancels-watch", "new-login-ends-stream", Guarantee::watch_survival,
+     "Enabling authentication or changing a password cancels watches whose client could log in "
+     "and resume them."},
     {"watch-outlives-permission", "recheck-watches", Guarantee::authorization,
      "A watch keeps receiving events after its user has lost the permission to read them."},
     {"comparison-skips-authorization", "authorize-comparisons", Guarantee::authorization,

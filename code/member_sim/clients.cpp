@@ -99,8 +99,11 @@ void Clients::submit(std::size_t number, member::Member& member) {
     if (answered.proposal && unfinished_.contains(number)) return finish(number, response);
     fail(Guarantee::driver_contract, answered.call, response, "from submit(), or a second time");
   };
+  member::Request request = pending.call.request;
+  auto* const read = std::get_if<member::ReadRequest>(&request);
+  if (read != nullptr && !rule_enabled("read-index")) read->serializable = true;
   const member::RequestId id =
-      member.submit(pending.call.request, pending.call.options.context, respond);
+      member.submit(std::move(request), pending.call.options.context, respond);
   pending.proposal = {member.status().origin, id};
   if (!pending.call.options.cancel_after) return;
   cluster_.after(*pending.call.options.cancel_after, [this, &pending, id] {
@@ -140,12 +143,14 @@ void Clients::finish(std::size_t number, const Response& response) {
                                    unknown ? trace::Outcome::unknown : trace::Outcome::ok,
                                    describe(response)});
   }
-  call.options.rejection ? check_rejection(call, response) : check_permission(call, response);
-  if (is_write(call.request)) {
-    check_write(pending, response);
-  } else if (std::holds_alternative<member::ReadRequest>(call.request) && !call.options.rejection) {
+  const bool is_read =
+      std::holds_alternative<member::ReadRequest>(call.request) && !call.options.rejection;
+  if (is_read) {
     check_read(call, response);
+  } else {
+    call.options.rejection ? check_rejection(call, response) : check_permission(call, response);
   }
+  if (is_write(call.request)) check_write(pending, response);
   if (!response.result) {
     check_error(call, response.result.error());
   } else if (!may_go_back(call.request)) {
@@ -153,6 +158,8 @@ void Clients::finish(std::size_t number, const Response& response) {
     check_revision(*call.host, response.header.revision, call.seen,
                    wrong ? describe(call.request) : "a request");
   }
+  // No permissions can explain a read at a wrong revision, so those checks report it first.
+  if (is_read) check_permission(call, response);
   if (observer) observer(call, response);
   if (pending.then) pending.then(call, response);
 }

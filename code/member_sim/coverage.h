@@ -43,6 +43,7 @@ inline constexpr auto counter_names = std::to_array<std::string_view>({
     "watches denied",
     "watches that lost their permission",
     "watch streams ended by an outage",
+    "watch streams ended for a login",
     "watch fragments",
     "watch events older than a compaction",
     "progress notifications",

@@ -217,6 +217,7 @@ class LeaseWorkload final : public Workload {
 
     if (missing == 0) {
       world_.count("leases renewed");
+      check_checkpoint_cleared(call, lease);
       if (status.ttl != lease.ttl) wrong(fmt::format("its TTL is {}", lease.ttl));
     } else {
       world_.count("time-to-live queries");
@@ -230,6 +231,14 @@ class LeaseWorkload final : public Workload {
     }
     if (status.ttl == 0) return;
     promise(candidates.front(), call.sent + world_.at_least(seconds(status.ttl)));
+  }
+
+  // Otherwise the lease ends early, but only if the leader changes again soon.
+  void check_checkpoint_cleared(const Call& call, const Model::Lease& lease) {
+    if (lease.revocation || !lease.checkpoint || *lease.checkpoint > call.position) return;
+    world_.fail(Guarantee::lease_duration,
+                "{} renewed {}, but a new leader would start from an earlier checkpoint.",
+                call.host->name, describe_lease(lease.id));
   }
 
   // The grants of this ID that existed at some time since the request was sent.

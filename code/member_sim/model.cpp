@@ -214,7 +214,7 @@ store::Answer Model::execute(const store::Request& request, bool by_leader, Mill
             },
             [&](const store::LeaseGrant& lease) { return grant(lease); },
             [&](const store::LeaseRevoke& lease) { return revoke(lease.id, by_leader, now); },
-            [](const store::LeaseCheckpoint&) { return Answer(); },
+            [&](const store::LeaseCheckpoint& leases) { return checkpoint(leases); },
             [&](const store::RaiseAlarm& raise) -> Answer {
               alarms_.insert(raise.alarm);
               return store::Response{.body = store::AlarmResponse{{raise.alarm}}};
@@ -247,6 +247,16 @@ store::Answer Model::grant(store::LeaseGrant request) {
   if (request.id == 0) request.id = static_cast<store::LeaseId>(stirred(++chosen_ids_) << 1 >> 1);
   leases_.push_back({request.id, request.ttl, position()});
   return store::Response{.body = store::LeaseGrantResponse{request.id, request.ttl}};
+}
+
+store::Answer Model::checkpoint(const store::LeaseCheckpoint& request) {
+  for (const auto& [id, remaining] : request.remaining) {
+    const auto lease = live_lease(id);
+    if (!lease) continue;
+    std::optional<std::size_t>& oldest = leases_[*lease].checkpoint;
+    oldest = remaining == 0 ? std::nullopt : std::optional(oldest.value_or(position()));
+  }
+  return {};
 }
 
 store::Answer Model::revoke(store::LeaseId id, bool by_leader, Millis now) {

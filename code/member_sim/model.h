@@ -38,6 +38,8 @@ class Model {
     std::int64_t ttl = 0;
     std::size_t position = 0;  ///< the first at which it exists
     std::optional<Revocation> revocation = {};
+    /// The position of its oldest checkpoint that no renewal has cleared.
+    std::optional<std::size_t> checkpoint = {};
   };
 
   /// A compaction that the leader decided on.
@@ -91,6 +93,7 @@ class Model {
   store::Answer execute(const store::Request& request, bool by_leader, Millis now);
   store::Answer transact(const store::Operation& operation);
   store::Answer grant(store::LeaseGrant request);
+  store::Answer checkpoint(const store::LeaseCheckpoint& request);
   store::Answer revoke(store::LeaseId id, bool by_leader, Millis now);
 
   std::vector<State> states_ = std::vector<State>(1);  // by position

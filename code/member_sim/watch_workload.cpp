@@ -4,7 +4,6 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -13,6 +12,7 @@
 #include "member_sim/authorization_check.h"
 #include "member_sim/bugs.h"
 #include "member_sim/request_words.h"
+#include "member_sim/watch_client.h"
 #include "member_sim/workloads.h"
 
 namespace raft::member_sim {
@@ -20,38 +20,6 @@ namespace {
 
 using store::Revision;
 using store::WatchResponse;
-
-// A watch, across all of its client's connections.
-struct Watch {
-  store::WatchCreate request = {};  // as last sent
-  // The client has received every event before this revision. It is 0 until a watch from the
-  // current revision has been created.
-  Revision next = 0;
-  bool sent = false;  // on the current connection
-  bool created = false;
-  bool canceling = false;
-  Revision seen = 0;         // Clients::seen_at() when it was sent
-  LogIndex applied = {};     // by the member when it was sent
-  Revision compacted = 0;    // by the member when it was created
-  std::size_t position = 0;  // History::highest_position() of the member when it was sent
-  std::vector<store::Event> fragments = {};  // of a response that is incomplete
-};
-
-struct WatchClient {
-  std::string name = {};
-  Host* host = nullptr;
-  std::uint64_t incarnation = 0;
-  std::uint64_t connection = 0;  // counts them, so that late callbacks can be ignored
-  store::StreamId stream = 0;    // 0 until the member has opened it
-  member::Credentials credentials = {};
-  // A rejection has no watch ID, so the client creates one watch at a time, as etcd's does.
-  std::optional<store::WatchId> creating = {};
-  Millis read_delay{0};
-  bool busy = false;  // it has not acknowledged its last responses
-  bool must_reconnect = false;
-  bool awaits_progress = false;
-  std::map<store::WatchId, Watch> watches = {};
-};
 
 class WatchWorkload final : public Workload {
  public:
@@ -144,9 +112,11 @@ class WatchWorkload final : public Workload {
         [this, &client, connection](const member::Header&, std::vector<WatchResponse> responses) {
           if (client.connection == connection) receive(client, std::move(responses));
         }};
-    sink.on_unavailable = [this, &client, connection](store::Error) {
-      world_.count("watch streams ended by an outage");
-      if (client.connection == connection) client.must_reconnect = true;
+    sink.on_unavailable = [this, &client, connection](store::Error error) {
+      if (!is_denial(error)) world_.count("watch streams ended by an outage");
+      if (client.connection != connection) return;
+      if (is_denial(error)) check_needs_login(client);
+      client.must_reconnect = true;
     };
     if (dice.chance(50)) {
       sink.on_leader_lost = [this, &client, connection] {
@@ -284,7 +254,7 @@ class WatchWorkload final : public Workload {
         if (!watch.canceling) return;
       } else if (!watch.canceling) {
         world_.count("watches that lost their permission");
-        check_denied(client, watch, response.cancel_reason);
+        check_lost_permission(client, watch, response.cancel_reason);
       }
       if (watch.canceling) world_.count("watches canceled");
       client.watches.erase(found);
@@ -362,10 +332,33 @@ class WatchWorkload final : public Workload {
          "got a response, although " + describe(client.credentials) + " lacked permission");
   }
 
-  void check_denied(const WatchClient& client, const Watch& watch, const std::string& reason) {
+  bool can_be_denied(const WatchClient& client, const Watch& watch) const {
     const DecisionWindow window{world_.history.position_at(watch.applied)};
-    if (model_can_deny(world_.model(), window, client.credentials, read_of(watch))) return;
+    return model_can_deny(world_.model(), window, client.credentials, read_of(watch));
+  }
+
+  void check_denied(const WatchClient& client, const Watch& watch, const std::string& reason) {
+    if (can_be_denied(client, watch)) return;
     fail(Guarantee::watch_survival, client, watch, "was canceled with '" + reason + "'");
+  }
+
+  // After any other denial, the client could log in and resume the watch.
+  void check_lost_permission(const WatchClient& client, const Watch& watch,
+                             const std::string& reason) {
+    if (reason.ends_with(store::describe(store::Error::permission_denied).text)) {
+      return check_denied(client, watch, reason);
+    }
+    fail(Guarantee::watch_survival, client, watch,
+         "was canceled with '" + reason + "', which a new login could have fixed");
+  }
+
+  void check_needs_login(const WatchClient& client) {
+    world_.count("watch streams ended for a login");
+    for (const auto& [id, watch] : client.watches) {
+      if (watch.sent && can_be_denied(client, watch)) return;
+    }
+    world_.fail(Guarantee::watch_survival, "{} told {} to log in, although {} was still valid.",
+                client.host->name, client.name, describe(client.credentials));
   }
 
   // The client would resume after this revision.

@@ -77,6 +77,15 @@ TEST_F(ALease, KeepsARenewalThatFollowsACheckpointUnderANewLeader) {
   EXPECT_EQ(time_left(), 5);
 }
 
+TEST_F(ALease, KeepsARenewalThatFollowsAnInheritedCheckpoint) {
+  grant(6);
+  run_for(Millis(4500));
+  move_leader();
+  renew();
+  move_leader();
+  EXPECT_EQ(time_left(), 5);
+}
+
 TEST_F(ALease, DoesNotCountARenewalThatANewLeaderCouldDiscard) {
   grant(6);
   run_for(Millis(4200));  // the last checkpoint leaves two seconds

@@ -23,9 +23,15 @@ class AWatch : public testing::Test {
     store::StreamId stream = 0;
     std::set<std::string> keys = {};
     std::string cancel_reason = {};
+    std::vector<store::Error> ended = {};  // by on_unavailable
   };
 
   const Received& watch(const store::WatchCreate& request, const RequestContext& context) {
+    const Received& received = open_stream();
+    cluster.call(host, CreateWatchRequest{received.stream, request}, context);
+    return received;
+  }
+  const Received& open_stream() {
     Received& received = streams.emplace_back();
     const auto receive = [&](const Header&, const std::vector<store::WatchResponse>& responses) {
       for (const store::WatchResponse& response : responses) {
@@ -34,8 +40,8 @@ class AWatch : public testing::Test {
       }
       host.member->acknowledge_watch(received.stream);
     };
-    received.stream = host.member->open_watch_stream({receive});
-    cluster.call(host, CreateWatchRequest{received.stream, request}, context);
+    const auto end = [&](store::Error error) { received.ended.push_back(error); };
+    received.stream = host.member->open_watch_stream({receive, {}, end});
     return received;
   }
   void change(const UsersRequest& request) {
@@ -111,7 +117,23 @@ TEST_F(AWatch, SurvivesAPasswordChangeOnlyWithACertificate) {
   EXPECT_EQ(with_certificate.keys, std::set<std::string>{"a"});
   EXPECT_EQ(with_certificate.cancel_reason, "");
   EXPECT_TRUE(with_token.keys.empty());
-  EXPECT_NE(with_token.cancel_reason, "");
+  EXPECT_EQ(with_token.cancel_reason, "");
+  EXPECT_EQ(with_token.ended, std::vector{store::Error::invalid_auth_token});
+}
+
+TEST_F(AWatch, EndsItsStreamOnceIfAuthenticationIsEnabled) {
+  change(security::DisableAuth{});
+  const Received& open = watch({"a"}, {});
+  const Received& late = open_stream();
+  change(security::EnableAuth{});
+  cluster.call(host, CreateWatchRequest{late.stream, {"a"}});
+  change(security::AddRole{"unrelated"});
+  put({"a"});
+  for (const Received* const received : {&open, &late}) {
+    EXPECT_EQ(received->ended, std::vector{store::Error::user_empty});
+    EXPECT_EQ(received->cancel_reason, "");
+    EXPECT_TRUE(received->keys.empty());
+  }
 }
 
 TEST_F(AWatch, SurvivesAPasswordChangeThatPrecedesItsLogin) {

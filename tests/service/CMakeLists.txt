@@ -95,6 +95,7 @@ add_raftd_test(kubernetes.failover kubernetes_test.py)
 # Nobody gets in where they do not belong.
 add_raftd_test(service.auth auth_test.py -v)
 add_raftd_test(service.jwt jwt_test.py -v)
+add_raftd_test(service.login login_test.py -v)
 if(NOT (JOSE AND JANSSON))
   add_raftd_test(service.without_jwt without_jwt_test.py -v)
 endif()

@@ -15,6 +15,7 @@
 #include "member/lock_waiter.h"
 #include "service/rpc/backend.h"
 #include "service/rpc/services.h"
+#include "service/rpc/stream_context.h"
 
 namespace raft::service {
 namespace {
@@ -77,7 +78,8 @@ class ObserveStream final : public grpc::ServerWriteReactor<v3electionpb::Leader
       observer_ = member::ElectionObserver::start(
           member, election, context,
           {[this](const member::Header& header, const store::KeyValue& kv) { write(header, kv); },
-           [this](store::Error error) { end(status_of(error)); }});
+           [this](store::Error error) { end(status_of(error)); },
+           [this](store::Error error) { end(resumable_status(error)); }});
       if (call_.refused()) end(status_of(store::Error::too_many_requests));
     });
   }

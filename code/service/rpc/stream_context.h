@@ -10,6 +10,13 @@
 
 namespace raft::service {
 
+/// The status for member::WatchSink::on_unavailable, after which etcd's clients open a new stream.
+inline grpc::Status resumable_status(store::Error error) {
+  grpc::Status status = status_of(error);
+  if (status.error_code() == grpc::StatusCode::UNAVAILABLE) return status;
+  return {grpc::StatusCode::UNAVAILABLE, status.error_message() + "; log in and resume"};
+}
+
 /// A stream's deadline does not apply to each request, and its token may expire between two.
 class StreamContext {
  public:

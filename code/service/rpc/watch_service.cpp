@@ -47,7 +47,7 @@ class WatchStream final : public RawStream {
       member::WatchSink sink{[this, &member](const member::Header& header, auto batch) {
         write(member, header, std::move(batch));
       }};
-      sink.on_unavailable = [this](store::Error error) { end(status_of(error)); };
+      sink.on_unavailable = [this](store::Error error) { end(resumable_status(error)); };
       // Without a leader the whole stream ends, and not a single watch.
       if (context_.take_require_leader()) {
         sink.on_leader_lost = [this] { end(status_of(store::Error::no_leader)); };
