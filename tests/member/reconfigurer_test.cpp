@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <set>
 #include <string>
 #include <variant>
 
@@ -288,6 +289,27 @@ TEST(ALeaderThatIsRemoved, TriesAnotherSuccessorIfTheFirstHasAStuckDisk) {
         cluster.call(cluster.follower((stuck + 1) % 4), removal_of(*cluster.leader()));
     EXPECT_TRUE(removed.result) << "follower " << stuck;
   }
+}
+
+TEST(ALeaderThatResigns, TriesItsSuccessorsAgainAfterEachHasFailedOnce) {
+  TestCluster cluster;
+  Host& leader = *cluster.leader();
+  std::set<std::uint64_t> tried;
+  std::uint64_t last_tried = 0;
+  bool second_round = false;
+  cluster.hooks.copies = [&](const Host&, const Host& to, const Packet& packet) {
+    const auto* const message = std::get_if<Message>(&packet);
+    if (message == nullptr || !std::holds_alternative<TimeoutNow>(message->body)) return 1U;
+    second_round = second_round || (tried.size() == 2 && to.id != last_tried);
+    tried.insert(last_tried = to.id);
+    return second_round ? 1U : 0U;
+  };
+  for (int attempt = 0; attempt < 200 && leader.leads(); ++attempt) {
+    cluster.input(leader, [](Member& member) { member.resign(); });
+    cluster.run_for(Millis(50));
+  }
+  EXPECT_TRUE(second_round);
+  EXPECT_FALSE(leader.leads());
 }
 
 }  // namespace
