@@ -115,7 +115,12 @@ TlsSession TlsSession::client(TlsContext context, const std::string& host) {
     const unsigned flags = X509_VERIFY_PARAM_get_hostflags(checks);  // from the context
     X509_VERIFY_PARAM_set_hostflags(checks, flags | X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
     ensure(X509_VERIFY_PARAM_set1_host(checks, host.data(), host.size()) == 1, "a valid host");
+    // Neither SNI nor a usual certificate has the final dot of an absolute name.
     std::string name = host;
+    if (name.size() > 1 && name.ends_with('.')) {
+      name.pop_back();
+      ensure(X509_VERIFY_PARAM_add1_host(checks, name.data(), name.size()) == 1, "a valid host");
+    }
     SSL_ctrl(ssl, SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, name.data());
   }
   return session;

@@ -13,6 +13,15 @@ TEST(ACertificate, NamesMachinesByNameAndByNumber) {
   EXPECT_FALSE(is_named({""}, ""));
 }
 
+TEST(ACertificate, NamesAnAbsoluteNameWithOrWithoutItsFinalDot) {
+  for (const char* const name : {"a.example.com", "a.example.com.", "*.example.com"}) {
+    EXPECT_TRUE(is_named({name}, "a.example.com.")) << name;
+  }
+  EXPECT_FALSE(is_named({"a.example.com"}, "a.example.com.."));
+  EXPECT_FALSE(is_named({"10.0.0.1"}, "10.0.0.1."));
+  EXPECT_FALSE(is_named({""}, "."));
+}
+
 TEST(ACertificate, NamesANumberHoweverItIsWritten) {
   EXPECT_TRUE(is_named({"::1"}, "[::1]"));
   EXPECT_TRUE(is_named({"::1"}, "[0:0:0:0:0:0:0:1]"));

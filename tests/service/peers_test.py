@@ -9,10 +9,12 @@ import contextlib
 import os
 import shutil
 import signal
+import subprocess
 import sys
 import tempfile
 import time
 import unittest
+from pathlib import Path
 
 from cluster import PATIENCE, Cluster, insist, wait_until
 from peer_client import PeerConnection, introduction, tls_context
@@ -40,6 +42,38 @@ class Apart(Cluster):
         path = self.authority.path(member.name)
         super().tell(member, "--peer-cert-file", path + ".crt", "--peer-key-file", path + ".key",
                      *more)
+
+
+class AbsoluteNames(unittest.TestCase):
+    """Peer URLs whose host names end with a dot."""
+
+    def start(self, certified_name):
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        library = os.path.join(folder, "many_addresses.so")
+        subprocess.run(["cc", "-D_GNU_SOURCE", "-shared", "-fPIC", "-o", library,
+                        Path(__file__).with_name("many_addresses.c")], check=True, timeout=PATIENCE)
+        made = certificates(RAFTD, os.path.join(folder, "certs"), certified_name)
+        cluster = Cluster(RAFTD, folder, "--peer-trusted-ca-file", made("ca.crt"),
+                          "--peer-cert-file", made("member.crt"),
+                          "--peer-key-file", made("member.key"),
+                          "--peer-cert-allowed-hostname", "member.test.", size=2)
+        for member in cluster.members:
+            member.heard_at = member.peer_url.replace("http:", "https:")
+            member.peer_url = member.heard_at.replace("127.0.0.1", "member.test.")
+            member.variables = {
+                "LD_PRELOAD": library,
+                "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"}
+        for member in cluster.members:
+            cluster.tell(member)
+        self.addCleanup(cluster.stop, signal.SIGKILL)
+        cluster.start()
+        return cluster.members[0]
+
+    def test_the_certificate_needs_no_final_dot(self):
+        self.start("member.test").wait_until_it_says("elected leader")
+
+    def test_the_certificate_must_still_have_the_name(self):
+        self.start("other.test").wait_until_it_says("hostname mismatch")
 
 
 @unittest.skipUnless(shutil.which("etcdctl"), "etcdctl is not installed")

@@ -68,7 +68,12 @@ bool is_valid_for(X509& certificate, const std::string& host) {
   if (matches_address != not_an_address) return matches_address == 1;
   constexpr unsigned flags =
       X509_CHECK_FLAG_NEVER_CHECK_SUBJECT | X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS;
-  return X509_check_host(&certificate, host.data(), host.size(), flags, nullptr) == 1;
+  const auto matches = [&](std::size_t size) {
+    return X509_check_host(&certificate, host.data(), size, flags, nullptr) == 1;
+  };
+  // A usual certificate lacks the final dot of an absolute name.
+  const bool absolute = host.size() > 1 && host.ends_with('.');
+  return matches(host.size()) || (absolute && matches(host.size() - 1));
 }
 
 std::vector<RevocationList> revocation_lists_in(const std::string& file) {

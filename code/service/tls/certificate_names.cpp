@@ -42,8 +42,11 @@ bool is_named(const std::vector<std::string>& names, std::string_view host) {
   if (in_brackets) host = host.substr(1, host.size() - 2);
   const auto number = number_in(std::string(host));
   if (in_brackets && !number) return false;  // brackets enclose only IP addresses
+  // A usual certificate lacks the final dot of an absolute name. An IP address has no such form.
+  std::string_view relative = host.ends_with('.') ? host.substr(0, host.size() - 1) : host;
+  if (number_in(std::string(relative))) relative = host;
   return std::ranges::any_of(names, [&](const std::string& name) {
-    return number ? number_in(name) == number : covers(name, host);
+    return number ? number_in(name) == number : covers(name, host) || covers(name, relative);
   });
 }
 
