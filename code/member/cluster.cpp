@@ -21,7 +21,7 @@ bool Cluster::update() {
   const LogIndex committed = core_.raft.committed_configuration_index();
   if (follow_configuration() || in_sync != in_sync_ || committed != committed_index_) {
     in_sync_ = in_sync;
-    committed_index_ = committed;
+    if (std::exchange(committed_index_, committed) != committed) committed_at_ = core_.ticks;
     if (in_sync) reported_.clear();
     rebuild_book();
   }
@@ -74,8 +74,16 @@ void Cluster::rebuild_book() {
   core_.out.peers_changed = true;
 }
 
+// This is long enough for the leader to tell a running member that its removal is committed. One
+// that misses it asks, and gets the reply on its own connection.
+std::uint64_t Cluster::removal_notice_ticks() const {
+  return core_.settings.raft.timing.election_timeout_max;
+}
+
 // The leader cannot correct a wrong address in this log unless it receives this member's replies.
 std::vector<std::string> Cluster::urls_of(const AddressBook::Entry& peer) const {
+  const bool notified = core_.ticks >= committed_at_ + removal_notice_ticks();
+  if (notified && was_removed(peer.seat, peer.id)) return {};
   std::vector<std::string> urls = peer.peer_urls;
   const auto add = [&](const AddressBook::Entry& other) {
     if (other.id != peer.id) return;
@@ -113,6 +121,7 @@ bool Cluster::leader_lost() const {
 }
 
 void Cluster::tick() {
+  if (core_.ticks == committed_at_ + removal_notice_ticks()) core_.out.peers_changed = true;
   leaderless_ticks_ = core_.raft.leader() ? 0 : leaderless_ticks_ + 1;
   ticks_out_of_sync_ = in_sync_ ? 0 : ticks_out_of_sync_ + 1;
   const std::uint64_t interval = std::uint64_t{2} * core_.settings.raft.timing.election_timeout_max;

@@ -39,7 +39,7 @@ class Cluster {
   void broadcast(const PeerMessage& message);
 
   const AddressBook& book() const { return book_; }
-  /// The URLs at which to try a member of the book, in order.
+  /// The URLs at which to try a member of the book, in order. See Member::urls_of().
   std::vector<std::string> urls_of(const AddressBook::Entry& peer) const;
   const Configuration& configuration() const { return configuration_; }
   /// Whether the latest configuration has this member's entry, is applied, and is not joint.
@@ -58,6 +58,7 @@ class Cluster {
   using EntriesBySlot = std::map<ServerId, AddressBook::Entry>;
 
   bool follow_configuration();
+  std::uint64_t removal_notice_ticks() const;
   bool is_other_slot(ServerId slot) const;
   void rebuild_book();
 
@@ -67,8 +68,9 @@ class Cluster {
   EntriesBySlot reported_;
   AddressBook book_;
   Configuration configuration_;
-  LogIndex committed_index_;  // of the configuration that book_ was checked against
-  bool in_sync_ = false;      // a leader is known, and the log has an entry of its term
+  LogIndex committed_index_;        // of the configuration that book_ was checked against
+  std::uint64_t committed_at_ = 0;  // the tick at which that index last changed
+  bool in_sync_ = false;            // a leader is known, and the log has an entry of its term
   std::uint64_t ticks_out_of_sync_ = 0;
   bool removed_ = false;
   std::uint64_t leaderless_ticks_ = 0;

@@ -117,10 +117,11 @@ class Member {
   Header header() const;
   /// Set once the disk has failed or the member has been removed.
   std::optional<Failure> failure() const;
-  /// The members to stay connected to. It includes those that may not know of their removal yet.
+  /// The known members. It can include removed ones, which may not know of their removal yet.
   const AddressBook& book() const;
   /// The URLs at which to try a member of the book, in order. They can include more than its entry
-  /// has, because this member's log may have the wrong address.
+  /// has, because this member's log may have the wrong address. Soon after a member's removal has
+  /// committed, there are none.
   std::vector<std::string> urls_of(const AddressBook::Entry& peer) const;
   /// The latest configuration. It is empty until a new member finds itself in the log.
   const Configuration& configuration() const;

@@ -116,6 +116,37 @@ TEST(AnOverwrittenRemoval, StopsNoMember) {
   EXPECT_TRUE(cluster.put(target, "k").result);
 }
 
+TEST(ARemovedMember, IsNotDialedAnyMoreEvenAfterARestart) {
+  TestCluster cluster;
+  Host& removed = cluster.follower(0);
+  const std::vector rest{cluster.leader(), &cluster.follower(1)};
+  ASSERT_TRUE(
+      cluster.call(*rest[0], MemberChangeRequest{{Kind::remove, {.id = removed.id}}}).result);
+  cluster.run_for(Millis(300));
+  EXPECT_TRUE(removed.removed) << "the leader did not tell it";
+  cluster.run_for(seconds(3));
+  for (const Host* const host : rest) EXPECT_FALSE(host->has_route_to(removed));
+
+  for (Host* const host : rest) cluster.crash(*host, false);
+  for (Host* const host : rest) cluster.start(*host);
+  cluster.run_for(seconds(6));
+  for (const Host* const host : rest) EXPECT_FALSE(host->has_route_to(removed));
+  EXPECT_TRUE(cluster.put(*rest[0], "k").result);
+}
+
+TEST(ARemovedMember, FindsOutAlthoughItIsNotDialed) {
+  TestCluster cluster;
+  Host& away = cluster.follower();
+  Host& leader = *cluster.leader();
+  cluster.crash(away, false);
+  ASSERT_TRUE(cluster.call(leader, MemberChangeRequest{{Kind::remove, {.id = away.id}}}).result);
+  cluster.run_for(seconds(3));
+  ASSERT_FALSE(leader.has_route_to(away));
+  cluster.start(away);
+  cluster.run_for(seconds(5));
+  EXPECT_TRUE(away.removed);
+}
+
 MemberChangeRequest new_address_of(const Host& host) {
   return {{Kind::update, {.peer_urls = {"http://moved:2380"}, .id = host.id}}};
 }

@@ -6,11 +6,12 @@
 
 import os
 import signal
+import socket
 import sys
 import time
 import unittest
 
-from cluster import free_ports, insist
+from cluster import free_ports, insist, wait_until
 from grpc_client import Error
 from grpc_cluster import GrpcCluster
 
@@ -56,6 +57,30 @@ class OneFollowerIsDown(unittest.TestCase):
         self.cluster.client(follower).call("MemberRemove", ID=self.ids[dead])
         self.assert_serves([leader, follower])
         self.assert_members(follower, [leader, follower])
+
+    def test_a_removed_member_is_neither_dialed_nor_reported_after_a_restart(self):
+        self.start(3)
+        dead = self.kill_last_follower()
+        self.cluster.client(self.cluster.leader()).call("MemberRemove", ID=self.ids[dead])
+        survivors = self.cluster.running()
+        self.cluster.wait_until_ready()
+        self.cluster.processes.stop()
+        for member in survivors:
+            member.start()
+        self.cluster.wait_until_ready()
+        port = int(dead.peer_url.rpartition(":")[2])
+        with socket.create_server(("127.0.0.1", port)) as address:
+            address.settimeout(2)  # several times the longest pause between two attempts
+
+            def is_left_alone():
+                try:
+                    address.accept()[0].close()
+                except TimeoutError:
+                    return True
+                return False
+            wait_until(is_left_alone)
+        for member in survivors:
+            self.assertNotIn(f"cannot reach {dead.name} ", member.log()[member.before:])
 
     def test_a_removed_leader_stops_and_a_live_member_takes_over(self):
         self.start(5)

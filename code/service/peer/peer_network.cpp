@@ -8,6 +8,7 @@
 #include <set>
 #include <variant>
 
+#include "member/member_change.h"
 #include "service/metrics/peer_metrics.h"
 #include "service/peer/peer_access.h"
 #include "service/peer/peer_tls.h"
@@ -102,7 +103,11 @@ net::PeerTransport::Handlers PeerNetwork::handlers() {
       metrics_->set_connected(id, false);
       metrics_->send_failed(id);
     }
-    if (const auto* const peer = self_.book().find(id)) log_.outbound_failed(*peer, failure);
+    // A removed member is expected to be down. After a restart, only the latest configuration shows
+    // the removal until a leader has reported the commit index.
+    const auto* const peer = self_.book().find(id);
+    if (peer == nullptr || member::was_removed(peer->seat, {id}, self_.configuration())) return;
+    log_.outbound_failed(*peer, failure);
   };
   return handlers;
 }
@@ -112,8 +117,8 @@ void PeerNetwork::update_peers() {
   for (const AddressBook::Entry& entry : self_.book().members()) {
     if (entry.id == owner_.member) {
       transport_.set_hello_payload(encode_greeting(Introduction{entry, incarnations_.mine()}));
-    } else {
-      peers.emplace(entry.id, dial_addresses(self_.urls_of(entry), tls_));
+    } else if (const auto urls = self_.urls_of(entry); !urls.empty()) {
+      peers.emplace(entry.id, dial_addresses(urls, tls_));
       if (!tls_.used()) log_.dialing_without_certificate(entry);
     }
   }
