@@ -20,7 +20,7 @@ set(OPTION_SOURCES app/load_config.cpp app/option_help.cpp app/option_table.cpp
 set(INPUT_SOURCES app/config_file.cpp app/option_sources.cpp base/duration.cpp
   base/log_line.cpp datadir/identity.cpp http/http_connection.cpp http/http_listener.cpp
   http/http_tls.cpp listener/acceptor.cpp listener/client_protocol.cpp
-  listener/request_scanner.cpp listener/status_rewriter.cpp
+  http2/request_scanner.cpp http2/status_rewriter.cpp
   peer/peer_protocol.cpp tls/caller_rules.cpp tls/certificate_names.cpp tls/tls_files.cpp
   tls/tls_options.cpp tls/tls_versions.cpp
   tls/tls_context.cpp tls/tls_policy.cpp tls/tls_relay.cpp tls/tls_stream.cpp)
@@ -87,7 +87,7 @@ foreach(source ${SERVICE_SOURCES})
   set(unit process)
   if(source MATCHES "/rpc/[^/]*$")
     set(unit rpc)
-  elseif(source MATCHES "/(http|listener|metrics|tracing)/[^/]*$")
+  elseif(source MATCHES "/(http|http2|listener|metrics|tracing)/[^/]*$")
     set(unit http)
   elseif(source MATCHES "/(commands/[^/]*|certificates[.]cpp)$") # the users of CLI11
     set(unit commands)

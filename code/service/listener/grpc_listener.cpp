@@ -22,10 +22,10 @@
 #include <utility>
 
 #include "service/base/log_line.h"
+#include "service/http2/first_request.h"
 #include "service/listener/callback_waker.h"
 #include "service/listener/client_call.h"
 #include "service/listener/connection_router.h"
-#include "service/listener/first_request.h"
 #include "service/listener/header_probe.h"
 #include "service/tls/tls_policy.h"
 #include "service/tls/tls_relay.h"

@@ -25,7 +25,7 @@
 #include <utility>
 
 #include "core/ensure.h"
-#include "service/listener/status_rewriter.h"
+#include "service/http2/status_rewriter.h"
 
 namespace raft::service {
 namespace {

@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-#include "service/listener/http2_frames.h"
+#include "service/http2/frames.h"
 
 namespace raft::service::http2 {
 

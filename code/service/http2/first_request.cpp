@@ -1,4 +1,4 @@
-#include "service/listener/first_request.h"
+#include "service/http2/first_request.h"
 
 #include <algorithm>
 #include <array>
@@ -11,8 +11,8 @@
 #include <tuple>
 #include <utility>
 
-#include "service/listener/http2_frames.h"
-#include "service/listener/request_scanner.h"
+#include "service/http2/frames.h"
+#include "service/http2/request_scanner.h"
 
 namespace raft::service {
 namespace {

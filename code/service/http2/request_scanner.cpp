@@ -1,4 +1,4 @@
-#include "service/listener/request_scanner.h"
+#include "service/http2/request_scanner.h"
 
 #include <algorithm>
 #include <utility>

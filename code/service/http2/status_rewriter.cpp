@@ -1,4 +1,4 @@
-#include "service/listener/status_rewriter.h"
+#include "service/http2/status_rewriter.h"
 
 namespace raft::service::http2 {
 namespace {
