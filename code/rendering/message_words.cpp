@@ -17,7 +17,7 @@ std::string after(LogPosition position) {
 
 // An empty log, or a node of the first chapters, which say nothing of their logs here.
 std::string end_of_log(LogPosition last) {
-  if (last.index.value == 0) return "no last log entry given";
+  if (last.index.value == 0) return "last log index 0, term 0";
   return "last log entry " + place_of(last);
 }
 

@@ -54,8 +54,8 @@ S1 is the first to lose patience.
     150.0  S1  times out waiting for a leader
            S1  starts an election in term 1
            S1  votes for itself in term 1
-           S1  -> S2 S3 RequestVote, term 1: no last log entry given
-    160.0  S2  <- S1 RequestVote, term 1: no last log entry given
+           S1  -> S2 S3 RequestVote, term 1: last log index 0, term 0
+    160.0  S2  <- S1 RequestVote, term 1: last log index 0, term 0
            S2  is a follower in term 1, leader unknown
            S2  votes for S1 in term 1
            S2  -> S1 RequestVoteReply, term 1: granted
