@@ -3,12 +3,14 @@ code/tutor/progress.js reads and writes it as well."""
 
 import json
 from pathlib import Path
+from typing import Any
 
 from commands import Refused
 from exercise import set_aside
 from locations import localized
 from own_command import FOLDER
 from program import known, text_of
+from progress import Progress
 from setting import give_compile_flags
 
 HEADING = "raft-exercises"
@@ -86,11 +88,15 @@ def take_in(exercise, book, facts):
     mine = facts.get("mine", "")
     if mine and exercise.is_judged_anywhere and not (before.solved and exercise.mine.exists()):
         write(exercise.mine, mine)
-    days = sorted(filter(None, (before.solved, facts.get("solved", ""))))
-    book.change(exercise, solved=days[0] if days else "",
-                hints=max(before.hints, facts.get("hints", 0)),
-                solution_seen=before.solution_seen or facts.get("seen", False),
-                best=max(before.best, facts.get("best", 0)))
+    book.update(exercise, lambda saved: merged(saved, facts))
+
+
+def merged(saved: Progress, facts: dict[str, Any]) -> Progress:
+    days = sorted(filter(None, (saved.solved, facts.get("solved", ""))))
+    return Progress(solved=days[0] if days else "",
+                    hints=max(saved.hints, facts.get("hints", 0)),
+                    solution_seen=saved.solution_seen or facts.get("seen", False),
+                    best=max(saved.best, facts.get("best", 0)))
 
 
 def write(file, text):

@@ -26,6 +26,7 @@ from pathlib import Path
 
 from extension import patched, program_files
 from locations import MY, ROOT
+from shared_files import locked
 
 EXERCISES = ROOT / "exercises"
 
@@ -234,8 +235,9 @@ def chapter_name(chapter):
 def set_aside(file):
     """Gives the reader's file another name, beside those that were set aside before."""
     number, kept = 1, file.with_name(file.name + ".before-reset")
-    while kept.exists():
-        number += 1
-        kept = file.with_name(f"{file.name}.before-reset-{number}")
-    file.replace(kept)
+    with locked(file.parent):    # or two commands could choose the same name
+        while kept.exists():
+            number += 1
+            kept = file.with_name(f"{file.name}.before-reset-{number}")
+        file.replace(kept)
     return kept

@@ -1,5 +1,7 @@
 """Hints, one more each time that one is asked for."""
 
+from dataclasses import replace
+
 from look import page, style, wrapped
 
 
@@ -13,9 +15,9 @@ def give_hint(book, thing, title, after_the_last=""):
     """One more hint than last time; the last one again when there is no other, with what else may
     help."""
     hints = thing.hints()
-    before = book.of(thing).hints
-    given = min(before + 1, len(hints))
-    book.change(thing, hints=given)
+    before = book.update(
+        thing, lambda old: replace(old, hints=min(old.hints + 1, len(hints)))).hints
+    given = book.of(thing).hints
     print(style(f"Hint {given} of {len(hints)}", "bold") + f"  {title}\n")
     print(page(hints[given - 1]))
     if before == given and after_the_last:

@@ -9,15 +9,17 @@ read, and mended by hand:
 understood is left as it is, and counts for nothing.
 """
 
+import contextlib
 import datetime
-import os
 import re
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 
 from exercise import MY
 from locations import localized
 from look import wrapped
 from program import known, text_of
+from shared_files import locked, write_atomically
 
 FILE = MY / "progress.txt"
 
@@ -58,20 +60,27 @@ def parsed(said):
 
 
 class Book:
-    """All progress. Each change is written at once, whole or not at all."""
+    """All progress. Each change is written at once, whole or not at all.
+
+    Another command, or the reader, may change the file at any time. So each change locks the
+    folder, and applies to what the file contains at that moment."""
 
     def __init__(self, names, file=FILE):
+        self.names = names
         self.file = file
+        self.reload()
+
+    def reload(self) -> None:
         self.all = {}
         self.now = ""
         self.strange = {}      # lines that are not understood, by their number
-        text = text_of(file) if file.exists() else ""
+        text = text_of(self.file) if self.file.exists() else ""
         for number, line in enumerate(text.splitlines(), 1):
             name, _, said = line.strip().partition(" ")
             progress = parsed(said)
-            if name == "now" and said.strip() in names:
+            if name == "now" and said.strip() in self.names:
                 self.now = said.strip()
-            elif name in names and progress:
+            elif name in self.names and progress:
                 self.all[name] = progress
             elif name and not name.startswith("#"):
                 self.strange[number] = line
@@ -88,26 +97,39 @@ class Book:
 
     def turn_to(self, exercise):
         """From now on this one is meant when none is named."""
-        if self.now != exercise.name:
+        with self.transaction():
             self.now = exercise.name
-            self.write()
 
     def change(self, exercise, **what):
-        self.all[exercise.name] = replace(self.of(exercise), started=True, **what)
-        self.write()
+        """For values that don't depend on the saved ones. Otherwise, use update()."""
+        self.update(exercise, lambda before: replace(before, **what))
+
+    def update(self, exercise, changed: Callable[[Progress], Progress]) -> Progress:
+        """Replaces the exercise's saved progress with a function of it. Returns the old value."""
+        with self.transaction():
+            before = self.of(exercise)
+            self.all[exercise.name] = replace(changed(before), started=True)
+        return before
 
     def solved(self, exercise, score=0):
-        before = self.of(exercise)
-        if not before.solved or score > before.best:
-            self.change(exercise, solved=before.solved or datetime.date.today().isoformat(),
-                        best=max(score, before.best))
+        today = datetime.date.today().isoformat()
+        self.update(exercise, lambda before: replace(before, solved=before.solved or today,
+                                                     best=max(score, before.best)))
 
     def forget(self, exercise):
-        if self.all.pop(exercise.name, None):
-            self.write()
+        with self.transaction():
+            self.all.pop(exercise.name, None)
+
+    @contextlib.contextmanager
+    def transaction(self) -> Iterator[None]:
+        with locked(self.file.parent):
+            self.reload()
+            before = (dict(self.all), self.now)
+            yield
+            if (self.all, self.now) != before:
+                self.write()
 
     def write(self):
-        self.file.parent.mkdir(parents=True, exist_ok=True)
         width = max((len(name) for name in (*self.all, "now")), default=0)
         text = localized(
             "# Your progress, maintained by ./learn exercise. You can edit this file.\n")
@@ -115,6 +137,4 @@ class Book:
         for name, progress in sorted(self.all.items()):
             text += f"{name:<{width}}   {words(progress)}\n"
         text += "".join(f"{line}\n" for line in self.strange.values())
-        fresh = self.file.with_suffix(".new")
-        fresh.write_text(text, encoding="utf-8")
-        os.replace(fresh, self.file)
+        write_atomically(self.file, text)

@@ -133,6 +133,7 @@ class Watch:
         print("\n" + rule() + "\n" + style(self.keys, "dim"), flush=True)
 
     def press(self, pressed):
+        self.book.reload()    # another command may have recorded progress
         if pressed == "h":
             print()
             self.hint()
