@@ -36,10 +36,14 @@ if(RAFT_LINKS_WITH_GOLD)
   set(fast_linker -fuse-ld=gold)
 endif()
 
+# Lets the tutor show the reader's line after a crash. Nothing calls it, so it cannot be an archive.
+add_library(exercise-crash-handler OBJECT EXCLUDE_FROM_ALL tutor/crash_handler.cpp)
+
 # A program that tries what is in the folder `with`.
 function(exercise_program target source with)
   add_executable(${target} EXCLUDE_FROM_ALL ${source})
   target_include_directories(${target} BEFORE PRIVATE ${with})
+  target_link_libraries(${target} PRIVATE exercise-crash-handler)
   set_target_properties(${target} PROPERTIES
     RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/exercises)
 endfunction()
@@ -216,4 +220,18 @@ using OwnRaft = raft::ElectionOnly;
 own_raft_target(own-raft-elections ${CMAKE_CURRENT_BINARY_DIR}/elections)
 if(RAFT_PROVES_EXERCISES_IN_CPP)
   set_target_properties(own-raft-starter own-raft-book PROPERTIES EXCLUDE_FROM_ALL OFF)
+endif()
+
+# Answers that crash, for tests/exercises/crashes_test.py.
+if(RAFT_PROVES_EXERCISES_IN_CPP AND TARGET GTest::gmock)
+  set(crashing ${PROJECT_SOURCE_DIR}/tests/exercises/crashing)
+  file(GLOB majority ${CMAKE_CURRENT_SOURCE_DIR}/01-*/01-*)
+  exercise_target(crashing-exercise ${majority} ${crashing})
+  sanitized_exercise_target(crashing-exercise-sanitized ${majority} ${crashing})
+  own_raft_target(crashing-own-raft ${crashing} ${needs_its_returns})
+  foreach(target crashing-exercise crashing-exercise-sanitized crashing-own-raft)
+    target_compile_options(${target} PRIVATE -w)
+    # As for a reader: a cached object could have the source paths of another checkout.
+    set_target_properties(${target} PROPERTIES EXCLUDE_FROM_ALL OFF CXX_COMPILER_LAUNCHER "")
+  endforeach()
 endif()

@@ -11,6 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
 
+import crashes
 from exercise import EXERCISES, MY
 from heard import Heard
 from look import working, wrapped
@@ -153,8 +154,8 @@ def call(*words, sanitize=False, command=None, **environment):
         return perform([os.path.abspath(RAFT), "own-raft", f"--command={command.text}", *words],
                        seconds=COMMAND_SECONDS, cwd=command.directory, **environment)
     checks = SANITIZERS if sanitize else {"memory": LIMITS.memory}
-    return perform([SANITIZED if sanitize else PROGRAM, *words], seconds=PATIENCE,
-                   cwd=os.getcwd(), **checks, **environment)
+    return crashes.run(SANITIZED if sanitize else PROGRAM, words, MINE, seconds=PATIENCE,
+                       cwd=os.getcwd(), **checks, **environment)
 
 
 def lines_of(done):
@@ -186,7 +187,8 @@ def try_level(level, sanitize=False, command=None):
         raise CannotTell(done.printed.text.strip())
     where = told.get("begins", "startup")
     report = wrapped(f"Your program stopped unexpectedly during {where}.")
-    return Outcome(level, False, f"{report}\n\n{why_it_ended(done.code)}", where,
+    report = "\n\n".join(filter(None, [report, why_it_ended(done.code), done.crash]))
+    return Outcome(level, False, report, where,
                    tuple(told.get("scenario", ())) or drawn(told.get("drawn"), sanitize, command),
                    done.printed, ended=True, looped=done.looped)
 

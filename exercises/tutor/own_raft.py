@@ -1,7 +1,7 @@
 """`./learn exercise ... own-raft`: write a complete Raft and have it graded level by level.
 
   start own-raft                 create the starter file, my/own-raft/own_raft.h
-  start own-raft --language L    the same for L = python, javascript or go; cpp switches back
+  start own-raft --language L    the same for L = python, javascript, go or java; cpp switches back
   run own-raft --command "CMD"   grade a program in any language, such as "python3 raft.py"
   run own-raft --build "CMD"     compile that program first, as in "cargo build --release"
   run own-raft                   run all levels; show the score and the first failure
@@ -28,7 +28,7 @@ import shlex
 import shutil
 import sys
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import own_build
@@ -116,7 +116,7 @@ def to_see_it(outcome, file, command):
     if outcome.ended and command:
         return f"To run this scenario again:\n  {DISH} run own-raft {file}"
     if outcome.ended:
-        return (f"To find the line, run one of these:\n"
+        return (f"To debug it, run one of these:\n"
                 f"  {DISH} run own-raft {file} --sanitize\n"
                 "  " + backtrace_command(f"{known(PROGRAM)} {file}"))
     return (f"To replay it on your servers, and then on the library's Raft:\n"
@@ -129,7 +129,7 @@ def record(score, in_all, book):
     if score == in_all:
         book.solved(WHOLE, score)
     else:
-        book.change(WHOLE, best=max(score, book.of(WHOLE).best))
+        book.update(WHOLE, lambda saved: replace(saved, best=max(score, saved.best)))
 
 
 def sum_up(score, in_all, book):
@@ -280,7 +280,7 @@ def run_scenario(typed, sanitize, command):
     everything = f"{raft_with(command)} {shlex.quote(typed[0])}" if command else ""
     said = [prints_told(done.printed, everything), end_of(report.rstrip())]
     if END not in done.report:
-        said.append(wrapped(why_it_ended(done.code)))
+        said += [wrapped(why_it_ended(done.code)), done.crash]
     print("\n\n".join(filter(None, [*said, warnings])))
     return done.code if END in done.report else 1
 

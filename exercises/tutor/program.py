@@ -43,7 +43,7 @@ OURS = Limits(5, resource.RLIM_INFINITY)       # of the raft program
 SLOWLY = Limits(60, resource.RLIM_INFINITY)    # with the compiler's sanitizers
 TOO_SLOW = (f"The simulator was stopped after {OURS.seconds} seconds of CPU time. Use shorter "
             "times in your 'run' statements.")
-SANITIZERS = {"ASAN_OPTIONS": "detect_leaks=0:abort_on_error=1",
+SANITIZERS = {"ASAN_OPTIONS": "detect_leaks=0:abort_on_error=1:print_legend=0",
               "UBSAN_OPTIONS": "print_stacktrace=1:abort_on_error=1"}
 
 
@@ -91,6 +91,7 @@ class Done:
     printed: Heard
     report: str = ""    # what it has written for the tutor
     timed_out: bool = False    # on the wall clock
+    crash: str = ""     # its reason and the reader's lines, if crashes.run() found them
 
     @property
     def looped(self):

@@ -6,6 +6,7 @@ import signal
 import tempfile
 from pathlib import Path
 
+import crashes
 import game
 from exercise import ROOT
 from locations import localized
@@ -29,6 +30,9 @@ def verdict(exercise, file=None, sanitize=False):
 
 # ---- build, and whatever else is written in C++
 
+CAUGHT_EXCEPTION = re.compile(r"^  (Unknown )?C\+\+ exception ", re.MULTILINE)
+
+
 def build(exercise, file, sanitize=False):
     """Compiles the file into its test and runs that. The reader's file, the starter and the
     solution are three targets."""
@@ -38,9 +42,14 @@ def build(exercise, file, sanitize=False):
     if built != 0:
         return Verdict(False, compiler_words(compiler))
     program = BUILD / "exercises" / target
-    done = perform([program], limits=SLOWLY if sanitize else LIMITS, **SANITIZERS)
-    says = [tests_told(done.report), ended_early(done), prints_told(done.printed, known(program)),
-            warnings_in(lasting(compiler, target))]
+    options = {"limits": SLOWLY if sanitize else LIMITS, **SANITIZERS}
+    done = crashes.run(program, [], file, **options)
+    crash = done.crash
+    if not crash and CAUGHT_EXCEPTION.search(done.report):
+        # GoogleTest has unwound the stack. Without its handler, the program aborts at the throw.
+        crash = crashes.run(program, [], file, GTEST_CATCH_EXCEPTIONS="0", **options).crash
+    says = [tests_told(done.report), ended_early(done), crash,
+            prints_told(done.printed, known(program)), warnings_in(lasting(compiler, target))]
     if ended_early(done):
         says.append(to_look_closer(program, f"./learn exercise run {exercise.number}", sanitize))
     return Verdict(tests_passed(done), "\n\n".join(filter(None, says)),
@@ -90,7 +99,7 @@ def why_it_ended(code):
 
 def to_look_closer(program, command, sanitize):
     """What shows where a program has ended."""
-    lines = ["To find the line, run:", f"  {backtrace_command(known(program))}"]
+    lines = ["To debug it, run:", f"  {backtrace_command(known(program))}"]
     if not sanitize:
         lines.append(f"  {command} --sanitize")
     return style("\n".join(lines), "dim")
@@ -112,7 +121,8 @@ CRASHES = {
                     "infinite recursion",
     signal.SIGBUS: "SIGBUS. Look for an invalid pointer, or infinite recursion",
     signal.SIGFPE: "SIGFPE. Look for a division by zero",
-    signal.SIGABRT: "SIGABRT, which means a failed assertion or an uncaught exception",
+    signal.SIGABRT: "SIGABRT, which means a failed assertion, an uncaught exception or an error "
+                    "that a sanitizer found",
     signal.SIGILL: "SIGILL. Look for a function that ends without returning a value",
     signal.SIGTRAP: "SIGTRAP. Look for a function that ends without returning a value",
 }
