@@ -15,6 +15,7 @@ packages_for_need() { # packages_for_need NEED: prints entries as in packages.sh
     tutor) entries=("${TUTOR_TEST_PACKAGES[@]}") ;;
     clangd) entries=("${CLANGD_TEST_PACKAGES[@]}") ;;
     go) entries=(golang-go:go) ;;
+    java) entries=(default-jdk-headless:javac) ;;
     package) entries=("${PACKAGING_PACKAGES[@]}") ;;
     publish) entries=("${PLAYGROUND_PACKAGES[@]}" "${SITE_PACKAGES[@]}") ;;
     etcd | linters | patroni | kubernetes | prometheus) return 0 ;;
@@ -30,7 +31,7 @@ packages_for_tests() { # packages_for_tests NEED...
 }
 
 # Needs that only Debian may be able to meet. Without one, its areas are skipped as a whole.
-is_debian_need() { [[ " clang go linters load package publish " == *" $1 "* ]]; }
+is_debian_need() { [[ " clang go java linters load package publish " == *" $1 "* ]]; }
 
 missing_for_need() { # missing_for_need NEED: prints what keeps its areas from running
   local entries=()

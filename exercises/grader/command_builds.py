@@ -8,8 +8,9 @@ from pathlib import Path
 from checks import DISK_FULL, Budget, Checker, Failure, checker_for
 from execution import MB, Execution
 from languages import FOLDER
-from own_build import compile_error
+from own_build import build_directory, compile_error
 from own_command import LANGUAGES, STARTERS
+from program import CannotTell
 from results import Item, Result, Status
 from toolchain import BuildError
 
@@ -47,8 +48,16 @@ def exceeded_limit(execution: Execution) -> str:
 
 def build(checker: Checker, command: str) -> None:
     """Raises Failure if the submission is at fault, and BuildError if the machine is."""
-    execution = checker.run(["/bin/sh", "-c", command], checker.budget.for_build(),
-                            checker.workspace / "my" / FOLDER, **toolchain_variables())
+    try:
+        with build_directory(command, checker.workspace / "my" / FOLDER) as directory:
+            run_build(checker, command, directory)
+    except CannotTell as problem:
+        raise Failure(Status.COMPILE_ERROR, str(problem))
+
+
+def run_build(checker: Checker, command: str, directory: Path) -> None:
+    execution = checker.run(["/bin/sh", "-c", command], checker.budget.for_build(), directory,
+                            **toolchain_variables())
     if execution.done.code == 0:
         return
     if full := DISK_FULL.search(execution.done.printed.text):

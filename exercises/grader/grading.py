@@ -101,10 +101,12 @@ class GradingRun:
         if shutil.which("go") and any(submission.has_go for _, submission in waiting):
             log("Building Go's standard library, once for the whole class.")
             go_error = error_of(GO_STARTER, partial(warm_go_cache, shared))
+        languages = {submission.language for _, submission in waiting}
+        problems = {language: language.installation_problem() for language in languages if language}
         for grade, submission in waiting:
             language, error = submission.language, ""
-            if language and not shutil.which(language.tool):
-                error = language.not_installed()
+            if language and problems[language]:
+                error = problems[language]
             elif language and language.tool == "go" and go_error:
                 error = f"Go cannot build the starter file. {go_error}"
             for item in pending_levels(grade) if error else ():

@@ -14,9 +14,10 @@ from sources import Entry
 FOLDER = PurePosixPath("own-raft")
 OWN_RAFT = FOLDER / "own_raft.h"
 BY_FILE = {FOLDER / language.file: language for language in LANGUAGES.values()}
-KNOWN_FILES = "own_raft.h, raft.py, raft.js or raft.go"
+KNOWN_FILES = "own_raft.h, raft.py, raft.js, raft.go or Raft.java"
 OTHER_LANGUAGE = "For another language or file name, grade with --command and --build."
 USES_PROTOCOL = re.compile(r"\bwakeAt\b")
+JAVA_MAIN_CLASS = re.compile(r"\bclass\s+Raft\b")
 
 
 def own_raft_work(file: PurePosixPath) -> Work:
@@ -67,6 +68,8 @@ def candidates(work: Work, entries: Sequence[Entry]) -> list[Entry]:
     if work.in_cpp:
         return named + [entry for entry in same_type
                         if entry not in named and OWN_RAFT_CLASS.search(text_in(entry))]
+    if work.file.suffix == ".java":  # the command starts the class Raft, whatever its file is
+        same_type = [entry for entry in same_type if JAVA_MAIN_CLASS.search(text_in(entry))]
     if named or len({original_name(entry.path.name) for entry in same_type}) > 1:
         return named
     return [entry for entry in same_type if USES_PROTOCOL.search(text_in(entry))]

@@ -14,6 +14,8 @@ from uploads import Uploads, inside
 # These are found beside the work, so their extension alone must not make them an answer.
 NOT_WORK = (".", "readme", "progress", "cmakelists", "compile_flags", "requirements", "license")
 DOCUMENTS = (".md", ".pdf", ".doc", ".docx", ".html")
+# These languages' builds compile the whole folder, and reject a second copy of a file.
+COMPILED_BY_FOLDER = (".go", ".java")
 
 
 @dataclass(frozen=True)
@@ -176,9 +178,9 @@ class Layout:
             if upload_number(entry.path) and len(entry.path.parts) == 1:
                 del files[entry.path]
                 files[PurePosixPath(original_name(entry.path.name))] = entry
-                if entry.path.suffix != ".go":
+                if entry.path.suffix not in COMPILED_BY_FOLDER:
                     files[PurePosixPath(uploaded_name(entry.path.name))] = entry
-        if name.suffix == ".go":  # Go compiles the whole folder, and rejects a second main()
+        if name.suffix in COMPILED_BY_FOLDER:
             files = {path: entry for path, entry in files.items() if len(path.parts) > 1
                      or not (work.has_name(path) or entry.open_bytes is main.open_bytes)}
         if work.name:

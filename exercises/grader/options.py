@@ -45,7 +45,7 @@ What to grade (default: everything; with one of these options, only its list):
   --levels LIST           Own-Raft levels, as in 1-14,16; either list can be all
 
 Own-Raft in another language (default: each student's own_raft.h, raft.py,
-raft.js or raft.go):
+raft.js, raft.go or Raft.java):
   --command COMMAND       Shell command that starts a student's program in their
                           my/own-raft, as in "target/release/raft"
   --build COMMAND         Shell command that compiles it there, once for each
@@ -74,7 +74,7 @@ Limits for each exercise or level:
                           CPU time of the C++ compiler (default: {DEFAULTS.compile_time})
   --build-time-limit SECONDS
                           Total CPU time of --build, or of building a raft.go
-                          (default: {DEFAULTS.build_time})
+                          or Raft.java (default: {DEFAULTS.build_time})
   --compile-memory-limit MB
                           C++ compiler's address space, or a build's total
                           resident memory (default: {DEFAULTS.compile_memory // MB})

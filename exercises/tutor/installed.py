@@ -8,9 +8,9 @@ from locations import localized
 REMEDY = ("a C++ compiler and the book's source repository. Clone the repository, and follow its "
           "README to start the tutor there")
 OWN_RAFT_IN_CPP = (
-    "choose a language: run './learn exercise start own-raft --language python' (or javascript or "
-    "go), or pass --command for a program in any language. The default starter of own-raft is "
-    f"written in C++, so it needs {REMEDY}.")
+    "choose a language: run './learn exercise start own-raft --language python' (or javascript, go "
+    "or java), or pass --command for a program in any language. The default starter of own-raft "
+    f"is written in C++, so it needs {REMEDY}.")
 
 
 def available(exercises: Sequence[Exercise]) -> list[Exercise]:

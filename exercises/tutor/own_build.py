@@ -1,14 +1,17 @@
 """Builds a reader's own Raft with their --build command, before the levels run."""
 
+import contextlib
 import re
 import shutil
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor, wait
+from pathlib import Path
 
+import java_build
 from battery import TICK, wait_for
 from heard import Heard, cut
 from look import working, wrapped
-from own_command import Command, language_of
+from own_command import Command, language_of, walk
 from program import CannotTell, Done, perform, running
 
 MAX_MESSAGE_LINES = 30
@@ -34,10 +37,19 @@ def compile_error(done: Done) -> str:
 def missing_tool(command: Command) -> str:
     """What to install, if the command needs a starter's compiler or interpreter and lacks it."""
     language = language_of(command)
+    if command.build == java_build.BUILD:  # a reader's own commands may suit an older JDK
+        return str(wrapped(java_build.jdk_problem()))
     if (language and (command.build or command.text).split()[0] == language.tool
             and not shutil.which(language.tool)):
         return str(wrapped(language.not_installed()))
     return ""
+
+
+def build_directory(build_command: str, folder: Path) -> contextlib.AbstractContextManager[Path]:
+    """Where to build the program in `folder`. After a failed build, leave it with an exception."""
+    if build_command == java_build.BUILD:
+        return java_build.staged(folder, walk(folder))
+    return contextlib.nullcontext(folder)
 
 
 def build(command: Command, meanwhile: Callable[[], None] = lambda: None) -> None:
@@ -47,9 +59,14 @@ def build(command: Command, meanwhile: Callable[[], None] = lambda: None) -> Non
         raise CannotTell(missing)
     if not command.build:
         return
+    with build_directory(command.build, command.directory) as directory:
+        run_build(command, directory, meanwhile)
+
+
+def run_build(command: Command, directory: Path, meanwhile: Callable[[], None]) -> None:
     with working("building ..."), ThreadPoolExecutor(1) as pool:
         future = pool.submit(perform, ["/bin/sh", "-c", command.build],
-                             seconds=command.build_seconds, cwd=command.directory)
+                             seconds=command.build_seconds, cwd=directory)
         try:
             done = wait_for(future, meanwhile)
         finally:

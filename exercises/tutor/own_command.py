@@ -16,8 +16,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+import java_build
 from locations import HOME, INSTALLED, MY, ROOT, for_shell
 from program import CannotTell
+from shared_files import write_atomically
 
 FOLDER = MY / "own-raft"
 REMEMBERED = FOLDER / "command.txt"
@@ -94,6 +96,12 @@ class Language:
     tool: str
     package: str  # in Debian and Ubuntu
 
+    def installation_problem(self) -> str:
+        """What the starter needs that this machine lacks, or ""."""
+        if self.command.build == java_build.BUILD:
+            return java_build.jdk_problem()
+        return "" if shutil.which(self.tool) else self.not_installed()
+
     def not_installed(self) -> str:
         return (f"{self.file} needs {self.name}, but `{self.tool}` is not in your PATH. On Debian "
                 f"or Ubuntu, install it with `sudo apt install {self.package}`.")
@@ -109,7 +117,9 @@ LANGUAGES = {
     "javascript": Language("raft.js", Command("node raft.js"), "Node.js", "node", "nodejs"),
     # With a list of files, `go build` needs no go.mod.
     "go": Language("raft.go", Command("build/raft", build="go build -o build/raft *.go"),
-                   "Go", "go", "golang-go")}
+                   "Go", "go", "golang-go"),
+    "java": Language("Raft.java", Command(java_build.RUN, build=java_build.BUILD),
+                     "a JDK", "javac", "default-jdk-headless")}
 
 
 def language_of(command: Command) -> Language | None:
@@ -163,8 +173,7 @@ def remember(command: Command) -> Command:
         lines.append(f"--build {command.build}")
     if command.build_seconds != BUILD_SECONDS:
         lines.append(f"--build-time-limit {command.build_seconds}")
-    REMEMBERED.write_text("\n".join(lines).rstrip("\n") + "\n", encoding="utf-8",
-                          errors="surrogateescape")
+    write_atomically(REMEMBERED, "\n".join(lines).rstrip("\n") + "\n")
     return command
 
 
@@ -210,9 +219,9 @@ def choose_language(name: str) -> Command | None:
         return None
     language = LANGUAGES.get(name.lower())
     if language is None:
-        raise CannotTell(f"there is no starter for '{name}'; choose cpp, python, javascript or "
-                         "go. For another language, write the program and pass --command, with "
-                         "--build if it has to be compiled.")
+        raise CannotTell(f"there is no starter for '{name}'; choose cpp, python, javascript, go "
+                         "or java. For another language, write the program and pass --command, "
+                         "with --build if it has to be compiled.")
     language.copy_starter()
     return language.command
 

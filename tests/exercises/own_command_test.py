@@ -190,6 +190,34 @@ class Builds(Case):
         self.level_1(*PYTHON, "--build", "sleep 600", "--build-time-limit", "1", code=2)
         self.assertRegex(self.level_1(code=2), r"timed out after 1 s(.|\n)*--build-time-limit 2")
 
+    def test_a_missing_or_old_jdk_is_explained(self):
+        tools = self.root / "bin"
+        tools.mkdir()
+        self.environment["PATH"] = str(tools)
+        for tool, version, fault in (
+                (None, "", "`javac` is not in your PATH"),
+                ("java", 'java version "1.8.0_402"', "only the Java runtime"),
+                ("javac", "Unable to locate a Java Runtime.", "`javac -version` fails"),
+                ("javac", "javac 11.0.22", "`javac` in your PATH is version 11"),
+                ("javac", "Picked up _JAVA_OPTIONS: -Xss9m\njavac 21", "`java` in your PATH is "
+                 "version 8")):
+            if tool:
+                (tools / tool).write_text(f"#!/bin/sh\necho '{version}' >&2\n", encoding="utf-8")
+                (tools / tool).chmod(0o755)
+            for output in (self.tutor("start", "own-raft", "--language", "java"),
+                           self.level_1(code=2)):
+                self.assertRegex(" ".join(output.split()), f"needs a JDK, version 17.*{fault}.*"
+                                 "apt install default-jdk-headless.*adoptium")
+
+    def test_a_readers_own_java_commands_may_use_an_old_jdk(self):
+        self.write(SOLUTION)
+        (self.mine / "Raft.java").touch()
+        javac = self.mine / "source/javac"
+        javac.write_text("#!/bin/sh\necho javac 11.0.22\n", encoding="utf-8")
+        javac.chmod(0o755)
+        self.environment["PATH"] = f"{javac.parent}:{os.environ['PATH']}"
+        self.level_1(*PYTHON, "--build", "javac Raft.java")
+
     def test_a_missing_compiler_gets_one_message(self):
         self.environment["PATH"] = str(self.mine)
         self.assertIn("golang-go", self.tutor("start", "own-raft", "--language", "go"))

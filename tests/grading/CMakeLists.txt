@@ -9,5 +9,6 @@ add_test(NAME grading.command COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/c
 add_test(NAME grading.languages
   COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/languages_test.py)
 add_test(NAME grading.go COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/go_test.py)
+add_test(NAME grading.java COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/java_test.py)
 add_test(NAME grading.class COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/class_test.py)
-set_tests_properties(grading.class PROPERTIES RESOURCE_LOCK build-folder)
+set_tests_properties(grading.class grading.java PROPERTIES RESOURCE_LOCK build-folder)

@@ -50,6 +50,20 @@ class Detection(LayoutTest):
         for files in ({"raft.go": b"old", "raft (1).go": CODE}, {"main.go": CODE}):
             self.assertEqual(self.assert_raft(files, "raft.go").files, {"own-raft/raft.go": CODE})
 
+    def test_java_gets_each_file_once_and_needs_the_class_raft(self):
+        java = b"public class Raft { long wakeAt; }"
+        for files in ({"my/own-raft/Raft.java": java}, {"raft.java": java}, {"Raft.java.txt": java},
+                      {"Raft.java": b"old", "Raft (1).java": java}, {"HW_ada.java": java},
+                      {"my/own-raft/Raft.java": java, "my/own-raft/Raft (1).java": java}):
+            row = self.assert_work(files, {"own-raft/Raft.java": java}, LEVEL_OPTIONS)
+            self.assertEqual(row.files, {"own-raft/Raft.java": java})
+        files = {"ada_1_7_Raft.java": b"old", "ada_1_8_Raft-1.java": java,
+                 "ada_1_9_Log-1.java": b"x"}
+        self.assertEqual(self.read(files, LEVEL_OPTIONS)["ada (1)"].files,
+                         {"own-raft/Raft.java": java, "own-raft/Log.java": b"x"})
+        self.assert_problem({"Main.java": java.replace(b"Raft", b"Main")}, "--command and --build",
+                            LEVEL_OPTIONS)
+
     def test_an_edited_file_counts_and_the_tutors_command_breaks_a_tie(self):
         python, cpp = {"own-raft/raft.py": CODE}, {OWN_RAFT: HEADER}
         self.assertEqual(self.assert_raft(CPP_STARTER | python, "raft.py").notes, "")
@@ -97,10 +111,13 @@ class Runs(unittest.TestCase):
         self.assertIn("leader S1", result_of(self.room.students()["bo"], "level 1")["message"])
 
     def test_a_missing_compiler_costs_no_points(self):
-        self.room.add("ada", {"raft.go": CODE})
+        self.room.add(".", {"ada/raft.go": CODE, "bo/Raft.java": CODE})
         done = self.room.grade("--levels", "1", PATH=str(self.room.work))
         self.assertEqual((done.returncode, self.room.students()["ada"]["points"]), (4, None))
         self.assertIn("golang-go", done.stdout)
+        java = self.room.students()["bo"]
+        self.assertIsNone(java["points"])
+        self.assertIn("default-jdk-headless", result_of(java, "level 1")["message"])
 
     def test_builds_that_succeed_fail_and_exceed_a_limit(self):
         room, builds = self.room, self.room.top / "builds"

@@ -12,7 +12,8 @@ NAMES_THAT_SAY_NOTHING = ("util", "utils", "helper", "helpers", "common", "manag
 UNFINISHED = re.compile(r"\b(TO" r"DO|FIX" r"ME|XX" r"X)\b")
 THIS_MACHINE = re.compile(r"(?<![\w.~-])/(work|home|root|tmp)/")
 
-SOURCES = {".h", ".cpp", ".py", ".md", ".txt", ".raft", ".json", ".js", ".mjs", ".css", ".html", ""}
+SOURCES = {".h", ".cpp", ".py", ".md", ".txt", ".raft", ".json", ".js", ".mjs", ".css", ".html", "",
+           ".java"}
 WIDE = {".md", ".txt", ".raft", ".json", ".html"}  # prose and data may have long lines
 FOLDERS = ("code", "chapters", "diagrams", "examples", "exercises", "tests", "docs", ".ci")
 SINGLE_FILES = ("learn", "README.md", "CMakeLists.txt", "CMakePresets.json")

@@ -92,6 +92,11 @@ class Unpacked(unittest.TestCase):
         self.assertIn("needs a C++ compiler and the book's source repository",
                       self.shell("./raft exercise start 2.2", status=2))
 
+    def test_it_has_the_starter_of_each_language(self):
+        for language, file in (("javascript", "raft.js"), ("go", "raft.go"), ("java", "Raft.java")):
+            self.shell(f"./raft exercise start own-raft --language {language}")
+            self.assertTrue((self.home / "raft-exercises/own-raft" / file).is_file(), file)
+
     def test_a_raft_in_python_passes_level_1_and_the_starter_does_not(self):
         self.shell("./raft exercise start own-raft --language python")
         self.shell("./raft exercise run own-raft --level 1", status=1)
