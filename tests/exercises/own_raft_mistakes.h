@@ -37,6 +37,7 @@ inline constexpr KnownMistake known_mistakes[] = {
     {MISTAKE(follows_stale_leader), 2, "Reject stale terms"},
     {MISTAKE(ignores_stale_leader), 2, "Reply to requests"},
     {MISTAKE(reply_echoes_term), 2, "Send the current term"},
+    {MISTAKE(sole_voter_skips_election), 1, "Starting an election"},
     {MISTAKE(heartbeat_keeps_timer), 1, "Election timer"},
     {MISTAKE(stale_leader_resets_timer), 2, "Election timer"},
     {MISTAKE(denied_vote_resets_timer), 8, "Election timer"},
@@ -97,6 +98,7 @@ inline constexpr KnownMistake known_mistakes[] = {
     {MISTAKE(overlapping_changes), 15, "One change at a time"},
     {MISTAKE(configuration_survives_truncation), 15, "Win with a majority"},
     {MISTAKE(configuration_not_restored), 15, "Win with a majority"},
+    {MISTAKE(removed_leader_stays), 15, "Step down after the removal"},
 };
 
 #undef MISTAKE

@@ -116,6 +116,15 @@ TEST(TheLevels, do_not_require_a_rule_before_they_teach_it) {
   EXPECT_FALSE(failure_in(level(4), node_with({Mistake::follower_log_not_saved})));
 }
 
+TEST(TheLevels, state_that_the_fuzzer_takes_snapshots_once_a_class_supports_them) {
+  const auto takes_snapshots = [](const NodeType& node) {
+    return text_of(draw_run(node, 1).lines).contains("\nsnapshots every ");
+  };
+  EXPECT_TRUE(takes_snapshots(own_node_type(make_own_host<finisher>)));
+  EXPECT_FALSE(takes_snapshots(own_node_type(make_own_host<elector>)));
+  EXPECT_THAT(level(16).demands, HasSubstr("snapshots"));
+}
+
 TEST(TheLevels, cite_headings_that_the_book_has) {
   const std::map<unsigned, std::string> chapters = {
       {2, "02-election"},   {3, "03-replication"}, {4, "04-safety"},       {5, "05-membership"},

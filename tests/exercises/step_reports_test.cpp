@@ -2,7 +2,9 @@
 
 #include <gmock/gmock.h>
 
+#include <fstream>
 #include <functional>
+#include <sstream>
 
 #include "battery.h"
 #include "checked_run.h"
@@ -18,6 +20,7 @@ using testing::Not;
 
 // A bug, made by changing what goes into and comes out of a correct server.
 struct Bug {
+  RaftSwitches switches = {};
   std::function<void(Setup&)> setup = {};
   std::function<bool(const Figure2Input&, const Figure2&, bool deposed)> ignores = {};
   std::function<void(const Figure2Input&, const Figure2&, Output&)> edit = {};
@@ -48,6 +51,7 @@ class Buggy {
     if (planted.edit) planted.edit(input, real, output);
     return output;
   }
+  Output snapshot_taken(const Snapshot& snapshot) { return server_->snapshot_taken(snapshot); }
   const Figure2& state() const { return planted.hides_state ? initial_ : server_->state(); }
 
  private:
@@ -68,6 +72,7 @@ std::string report_on(const Bug& bug, unsigned level, const std::string& text) {
   const CheckedRun correct = run();
   EXPECT_FALSE(correct.failed()) << correct.report();
   planted = bug;
+  set_raft_switches(bug.switches);
   const CheckedRun buggy = run();
   if (!buggy.failed()) return "passes";
   std::string line;
@@ -77,6 +82,19 @@ std::string report_on(const Bug& bug, unsigned level, const std::string& text) {
   }
   EXPECT_THAT(line, Not(ContainsRegex("tick|[a-z]_(log|index|commit)")));
   return line;
+}
+
+// The report on the first seed that fails a scenario of the levels, such as "05-failures/07-gap".
+std::string report_in(const Bug& bug, const std::string& name) {
+  std::ostringstream text;
+  text << std::ifstream(RAFT_SOURCE_DIR "/exercises/own-raft/levels/" + name + ".raft").rdbuf();
+  EXPECT_FALSE(text.str().empty()) << name;
+  const auto level = static_cast<unsigned>(std::stoul(name));
+  std::string report = "passes";
+  for (unsigned seed = 1; seed <= 15 && report == "passes"; ++seed) {
+    report = report_on(bug, level, "seed " + std::to_string(seed) + "\n" + text.str());
+  }
+  return report;
 }
 
 bool is_timer(const Figure2Input& input) {
@@ -179,6 +197,57 @@ run until leader within 5s
 )"),
               AllOf(HasSubstr("S1 broke the rule \"Serve until the removal is committed\""),
                     HasSubstr("the configuration that removes it, at index 2, is not committed")));
+}
+
+TEST(AReport, names_a_removed_leader_that_keeps_leading) {
+  const auto names_the_rule =
+      AllOf(HasSubstr("broke the rule \"Step down after the removal\""),
+            HasSubstr("still the leader 301 ms after its removal was committed"));
+  Bug stays{.switches = {Mistake::removed_leader_stays}};
+  EXPECT_THAT(report_in(stays, "15-membership/09-one-of-two-goes"), names_the_rule);
+  // The next scenario fails only if the removed leader also drops proposals.
+  stays.ignores = [](const Figure2Input& input, const Figure2&, bool) {
+    return std::holds_alternative<Propose>(input);
+  };
+  EXPECT_THAT(report_in(stays, "15-membership/21-removed-server-is-needed"), names_the_rule);
+}
+
+// The missing no-op comes first in each run, but it is not why the run fails.
+TEST(AReport, names_an_ignored_forced_election_before_a_missing_no_op) {
+  const auto names_the_rule =
+      AllOf(HasSubstr("\"Forced elections\""), Not(HasSubstr("\"No-op entry\"")));
+  Bug bug{.switches = {Mistake::no_no_op}};
+  bug.ignores = [](const Figure2Input& input, const Figure2& state, bool) {
+    const auto* message = std::get_if<Figure2Message>(&input);
+    return message && std::holds_alternative<RequestVote>(message->body) && state.leader;
+  };
+  EXPECT_THAT(report_in(bug, "09-fast-back-up/01-one-long-tail"), names_the_rule);
+  EXPECT_THAT(report_in(bug, "12-figure-8/03-one-entry-a-message"), names_the_rule);
+  bug.ignores = [](const Figure2Input& input, const Figure2& state, bool) {
+    return std::holds_alternative<ElectionTimeout>(input) && state.leader;
+  };
+  EXPECT_THAT(report_in(bug, "09-fast-back-up/01-one-long-tail"), names_the_rule);
+}
+
+TEST(AReport, names_the_follower_that_rejects_a_compacted_index) {
+  const Bug rejects{
+      .switches = {.pipelines = false},
+      .edit = [](const Figure2Input& input, const Figure2& state, Output& output) {
+        const auto* message = std::get_if<Figure2Message>(&input);
+        const auto* request = message ? std::get_if<AppendEntries>(&message->body) : nullptr;
+        if (!request || request->prev_log.index >= state.log.start()) return;
+        output.messages.back().body = AppendEntriesReply{.prev_log_index = request->prev_log.index};
+      }};
+  EXPECT_THAT(report_in(rejects, "17-giving-up-the-log/07-follower-compacts-first"),
+              AllOf(HasSubstr("S2 broke the rule \"Accept a request that starts in the snapshot\""),
+                    Not(HasSubstr("S1 broke the rule"))));
+}
+
+TEST(AReport, names_a_sole_voter_that_leads_without_an_election) {
+  EXPECT_THAT(
+      report_in({.switches = {Mistake::sole_voter_skips_election}}, "01-one-election/03-alone"),
+      AllOf(HasSubstr(R"(A step of S1 broke the rule "Starting an election")"),
+            HasSubstr("It became leader of term 0")));
 }
 
 }  // namespace raft::step_reports_test

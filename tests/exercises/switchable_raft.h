@@ -33,6 +33,7 @@ enum class Mistake {
   follows_stale_leader,
   ignores_stale_leader,
   reply_echoes_term,
+  sole_voter_skips_election,
   // Timers
   heartbeat_keeps_timer,
   stale_leader_resets_timer,
@@ -100,6 +101,7 @@ enum class Mistake {
   overlapping_changes,
   configuration_survives_truncation,
   configuration_not_restored,
+  removed_leader_stays,
 };
 
 /// What a rejection tells the leader.
@@ -185,6 +187,7 @@ struct RaftSwitches {
 
   // Snapshots and clients
   AfterSnapshot after_snapshot = AfterSnapshot::resends;
+  bool snapshot_on_compaction = false;      ///< sends it at once to the followers that may need it
   bool installs_matching_snapshot = false;  ///< and keeps the entries after it
   ReadRounds read_rounds = ReadRounds::at_once;
   bool reads_at_arrival_index = false;  ///< otherwise at the commit index when it responds

@@ -112,8 +112,7 @@ void draw_all(const Level& level, const NodeType& node, const BatteryWatch& watc
 
 }  // namespace
 
-// Its name stays that of the book's without snapshots: so none are made in the drawn runs of level
-// 16, which belong to Part I.
+// The fuzzer of level 16 takes snapshots if the class supports them.
 NodeType own_node_type(MakeHost make) {
   NodeType node = books_raft();
   node.make = make;

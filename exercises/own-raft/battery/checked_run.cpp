@@ -79,7 +79,15 @@ CheckedRun::CheckedRun(Scenario scenario, const ScenarioOverrides& overrides, un
 const CheckedRun::TimedFault* CheckedRun::possible_cause() const {
   if (!failed() || undecided()) return nullptr;
   const bool unsafe = fault_ || run_.stage().violation();
+  // After an ignored election, the scenario talks to a leader that was never elected.
+  const bool election_ignored = std::ranges::any_of(suspects_, [](const TimedFault& suspect) {
+    return suspect.fault.rule == Obligation::forced_election;
+  });
   const auto explains = [&](Obligation rule) {
+    if (election_ignored && rule != Obligation::forced_election &&
+        (rule == Obligation::no_op || is_convention(rule))) {
+      return false;
+    }
     if (rule == Obligation::persist_term_and_vote || rule == Obligation::persist_log) {
       return !fault_ && run_.stage().counts().crashes > 0;
     }

@@ -83,6 +83,9 @@ void check_candidacy(const Step& step) {
                "It began a new term, but its state.votedFor is not its own ID.");
   }
   if (!step.won()) return;
+  if (step.term == Term{}) {
+    step.fault(Obligation::start_election, "It became leader of term 0, without an election.");
+  }
   if (!is_quorum_of(step.members, votes_of(step))) {
     step.fault(Obligation::election_quorum, [&] {
       return "It became leader of term " + to_string(step.term) + " with the votes of " +
@@ -258,6 +261,8 @@ void check_election_progress(const Step& step) {
     step.listener.cluster().forced_election = {step.setup.me, step.term};
   } else if (step.sent<RequestPreVote>()) {
     step.fault(Obligation::forced_election, "It requested pre-votes, and started no election.");
+  } else if (step.history.in_term.leader && step.members.voters.contains(step.setup.me)) {
+    step.fault(Obligation::forced_election, "It started no election.");
   }
 }
 

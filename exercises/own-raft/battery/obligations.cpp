@@ -232,10 +232,19 @@ constexpr ObligationText obligation_texts[] = {
      "A server that is being removed keeps leading, or starting elections, until it knows that "
      "its removal is committed. It may be the only server that can win.",
      "Removing the leader"},
+    {"Step down after the removal", 15, 5,
+     "A leader that is not in its latest configuration steps down once that configuration is "
+     "committed. Its heartbeats would keep the voters from electing a leader.",
+     "Removing the leader"},
     {"Discard what a snapshot covers", 17, 8,
      "When the store has taken a snapshot, the server discards the entries that it covers, and "
      "sets save.snapshot to discard them on disk too.",
      "Taking a snapshot"},
+    {"Accept a request that starts in the snapshot", 17, 8,
+     "The entries that a snapshot covers are committed, so they match the leader's. If "
+     "prevLogIndex is among them, a follower skips them and accepts the rest, or replies in "
+     "another way that moves the leader's nextIndex forward.",
+     "Requests that name a discarded entry"},
     {"Send the snapshot", 18, 8,
      "When a follower needs entries that the leader has discarded, the leader sends "
      "InstallSnapshot, and sends it again if it is lost.",

@@ -13,6 +13,25 @@ LogIndex acknowledged_by(const Step& step, ServerId follower) {
   return found == acknowledged.end() ? LogIndex{} : found->second;
 }
 
+// A rejection may redirect the leader, so it is a fault only once the leader is seen to be stuck.
+void check_compacted_request(const Step& step, const AppendEntries& request) {
+  ClusterHistory& cluster = step.listener.cluster();
+  const ServerId me = step.setup.me;
+  const auto* reply = step.sent<AppendEntriesReply>();
+  const LogIndex start = step.before.log.start();
+  if (!reply || reply->success || request.prev_log.index >= start) {
+    cluster.reject_compacted = cluster.reject_compacted.without(me);
+    cluster.stalled = cluster.stalled.without(me);
+    return;
+  }
+  cluster.reject_compacted.add(me);
+  if (!cluster.stalled.contains(me)) return;
+  step.fault(Obligation::accept_compacted, [&] {
+    return "It keeps rejecting this request, although its snapshot covers the log up to index " +
+           to_string(start) + ". The leader can't get past these rejections.";
+  });
+}
+
 void check_acceptance(const Step& step, const AppendEntries& request) {
   const auto* reply = step.sent<AppendEntriesReply>();
   if (!reply || !step.before.log.holds(request.prev_log)) return;
@@ -89,6 +108,8 @@ void check_backing_up(const Step& step, ServerId server) {
   const auto* retry = step.sent<AppendEntries>(server);
   if (retry && retry->prev_log.index != follower.prev_log_index) return;
   if (step.output.snapshot_to.contains(server)) return;
+  ClusterHistory& cluster = step.listener.cluster();
+  if (cluster.reject_compacted.contains(server)) return cluster.stalled.add(server);
   const LogIndex start = step.after.log.start();
   const bool discarded = start > LogIndex{} && follower.prev_log_index <= start;
   step.fault(discarded ? Obligation::send_snapshot : Obligation::back_up, [&] {
@@ -120,7 +141,10 @@ void check_replication_progress(const Step& step) {
   if (step.received<AppendEntries>() && !step.sent<AppendEntriesReply>()) {
     step.fault(Obligation::reply_to_requests, "It sent no reply.");
   }
-  if (const auto* request = step.current<AppendEntries>()) check_acceptance(step, *request);
+  if (const auto* request = step.current<AppendEntries>()) {
+    check_compacted_request(step, *request);
+    check_acceptance(step, *request);
+  }
   if (!step.leads()) return;
   const auto* reply = step.current<AppendEntriesReply>();
   if (reply || step.input_is<Propose>()) check_commit_advances(step);

@@ -75,6 +75,7 @@ struct StepHistory {
     /// The latest message from the leader, unless this server has timed out since.
     std::optional<std::uint64_t> leader_contact = {};
     std::optional<ServerId> leader = {};
+    std::optional<std::uint64_t> removed_at = {};  ///< when this leader committed its removal
   };
   TermRecord in_term = {};
   TermAndVote saved = {};
@@ -103,6 +104,10 @@ struct ClusterHistory {
   bool grants_keep_lower_term = false;  ///< a voter has granted a pre-vote from a lower term
   std::optional<std::pair<ServerId, Term>> forced_election = {};   ///< the latest
   std::map<ServerId, std::array<std::uint64_t, 3>> timeouts = {};  ///< the latest that expired
+  /// The followers whose latest reply rejected a prevLogIndex from before their snapshot, and those
+  /// of them whose leader has made no progress since.
+  ServerSet reject_compacted = {};
+  ServerSet stalled = {};
 };
 
 }  // namespace raft

@@ -142,6 +142,20 @@ void check_removal(const Step& step) {
   }
 }
 
+// A removed leader may stay for a moment, to send its commit index or to transfer leadership.
+void check_removed_leader(const Step& step) {
+  if (step.members_since > step.after.commit_index) return;
+  if (step.members.electorate().contains(step.setup.me)) return;
+  std::optional<std::uint64_t>& removed_at = step.history.in_term.removed_at;
+  if (!removed_at) removed_at = step.history.now;
+  const std::uint64_t time = step.history.now - *removed_at;
+  if (time <= step.setup.timing.election_timeout_max) return;
+  step.fault(Obligation::removed_leader, [&] {
+    return "It is still the leader " + ms_text(time) + " after its removal was committed. " +
+           step.voters_text();
+  });
+}
+
 }  // namespace
 
 void check_timers(const Step& step) {
@@ -153,6 +167,7 @@ void check_timers(const Step& step) {
   if (!tick) return;
   if (step.leads()) {
     check_heartbeat_overdue(step);
+    check_removed_leader(step);
   } else {
     check_election_overdue(step);
   }

@@ -11,6 +11,7 @@ void SwitchableServer::on(const ElectionTimeout&) {
 }
 
 void SwitchableServer::time_out() {
+  if (bug(sole_voter_skips_election) && peers().empty()) return become_leader();
   const PreVote style = switches_.pre_vote;
   if (style == PreVote::none || (style == PreVote::current_term && term() == Term{})) {
     return start_election(false);

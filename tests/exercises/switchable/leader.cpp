@@ -95,7 +95,7 @@ void SwitchableServer::advance_commit() {
   if (members_since_ > state_.commit_index) return;
   if (members_.joint()) {
     append_configuration({members_.voters, {}});
-  } else if (!members_.voters.contains(setup_.me)) {
+  } else if (!members_.voters.contains(setup_.me) && !bug(removed_leader_stays)) {
     become_follower();
   }
 }
