@@ -36,7 +36,7 @@ std::span<const Variation> all() {
        [](S& s) { s.check_quorum = CheckQuorum::every_max; }, "check-quorum"},
       // Repairing a follower's log
       {"no-hint", "dissertation 3.5", 9, [](S& s) { s.hint = ConflictHint::none; }, "hint",
-       {"09/01", "09/02", "09/03"}},
+       {"09/01", "09/02", "09/03", "09/08"}},
       {"guide-hint", "Students' Guide: optimizations", 9,
        [](S& s) { s.hint = ConflictHint::first_of_term; }, "hint"},
       {"index-hint", "Students' Guide: optimizations", 9,
@@ -85,6 +85,7 @@ std::span<const Variation> all() {
        [](S& s) { s.after_snapshot = AfterSnapshot::waits; }, "snapshot"},
       {"entries-after-snapshot", "etcd: Progress.BecomeProbe", 19,
        [](S& s) { s.after_snapshot = AfterSnapshot::sends_entries; }, "snapshot"},
+      {"snapshot-on-compaction", "paper 7", 18, [](S& s) { s.snapshot_on_compaction = true; }},
       {"installs-matching-snapshot", "dissertation 5.1", 19,
        [](S& s) { s.installs_matching_snapshot = true; }},
       {"caches-every-result", "dissertation 6.3", 21, [](S& s) { s.caches_every_result = true; }},

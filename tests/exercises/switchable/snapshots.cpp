@@ -8,6 +8,11 @@ Output SwitchableServer::snapshot_taken(const Snapshot& snapshot) {
   snapshot_ = snapshot;
   state_.log.compact(snapshot.last.index);
   output_.save.snapshot = true;
+  if (switches_.snapshot_on_compaction && leads()) {
+    for (const ServerId peer : peers()) {
+      if (progress_[peer].match < state_.log.start()) send_snapshot(peer);
+    }
+  }
   return finish_step();
 }
 
