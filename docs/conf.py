@@ -128,7 +128,9 @@ if for_epub:
 
 def hide_toc(app, env):
     """Front matter could set this, but GitHub would show it as a table."""
-    env.metadata["docs/five-minutes"]["hide-toc"] = "true"
+    for page in env.found_docs:
+        if page in ("docs/index", "docs/five-minutes") or page.startswith("docs/contents/"):
+            env.metadata[page]["hide-toc"] = "true"
 
 
 def setup(app):

@@ -20,7 +20,12 @@ PREDICTION = re.compile(
     r"(?P<choices>- .+?)\n\n<details><summary>The answer</summary>\n\n"
     r"\*\*(?P<answer>.+?)\*\*\n\n(?P<why>.+)\n\n</details>", re.DOTALL)
 CONTAINERS = {"<!-- guided -->": "::::{container} guided", "<!-- end guided -->": "::::"}
-# The first alternative skips inline code.
+# GitHub shows an alert only outside lists, so a step's warning has a bold title instead.
+WARNING = re.compile(r"(?m)^( *)> (?:\[!WARNING\]|\*\*Warning\*\*\n\1>)((?:\n\1>.*)+)")
+REGION = re.compile(r"(?ms)^<!-- (glossary|buttons) -->\n(.*?)\n<!-- end \1 -->$")
+TERM = re.compile(r"\*\*([^*]+)\*\*[,:]")
+# In these two, the first alternative skips inline code.
+TAG = re.compile(r'`[^`\n]+`|<(?:(sup)|span class="(full-playground)")>([^<`]+)</(?:sup|span)>')
 LINK = re.compile(r"`[^`\n]+`|\[(?P<words>[^][]+)\]\((?P<page>[\w./-]*)"
                   r'#(?P<anchor>(?:figure|listing)-[\w-]+)(?: "(?P<moment>[^"]+)")?\)')
 CITATION = re.compile(r"(Figure|Listing)( \d+\.\d+)?")  # but not the paper's Figure 8
@@ -81,12 +86,14 @@ def head_of(block: Block) -> list[str]:
 def from_block(block: Block) -> str:
     if block.name == "chapter-links":  # the theme has its own
         return ""
+    if block.name == "headers":
+        return f"%headers {block.argument}"
     if block.name == "command":
         command, output = block.command()
         return directive("command", command, *block.head, *[""] * bool(block.head), *output)
     if block.name in ("checkpoint", "draft"):
         return directive(block.name, block.argument, *block.code())
-    if block.name == "playground":
+    if block.name == "playground" and block.caption:
         caption = " ".join(block.caption.split())
         return directive("playground", block.argument, *head_of(block), f":caption: {caption}")
     caption = block.caption if block.name in ("scenario", "picture", "listing") else ""
@@ -114,7 +121,25 @@ def from_quote(quote: Quote) -> str:
         return from_prediction(quote.line, text)
     if box := BOX.fullmatch(text):
         return directive(BOXES[box[1]], box[2] or "", box[3])
-    return quote.text
+    return from_prose(quote.text)
+
+
+def from_warning(warning: re.Match[str]) -> str:
+    indent, text = warning[1], re.sub(r"(?m)^( *)> ?", r"\1", warning[2])
+    return f"{indent}:::{{warning}}{text}\n{indent}:::"
+
+
+def from_region(region: re.Match[str]) -> str:
+    if region[1] == "buttons":
+        return directive("container", "first-ways", region[2].replace(" · ", " "))
+    return directive("glossary", "", *(term[1] if (term := TERM.fullmatch(line))
+                                       else line and f"  {line}" for line in region[2].split("\n")))
+
+
+def from_prose(text: str) -> str:
+    text = TAG.sub(lambda tag: f"{{{tag[1] or tag[2]}}}`{tag[3]}`" if tag[3] else tag[0], text)
+    text = REGION.sub(from_region, WARNING.sub(from_warning, text))
+    return "\n".join(CONTAINERS.get(line, line) for line in text.split("\n"))
 
 
 def from_piece(piece: Piece) -> str:
@@ -123,7 +148,7 @@ def from_piece(piece: Piece) -> str:
     if isinstance(piece, Quote):
         return from_quote(piece)
     if isinstance(piece, Prose):
-        return "\n".join(CONTAINERS.get(line, line) for line in piece.text.split("\n"))
+        return from_prose(piece.text)
     return piece.text
 
 
@@ -131,11 +156,14 @@ def to_directives(text: str, page: Path) -> str:
     """The text of `page` in MyST's syntax. Raises PageError."""
     linked = "\n".join(replace_links(piece, page, text, role) if has_prose(piece) else piece.text
                        for piece in pieces(text))
-    converted = []
+    lines: list[str] = []
     for piece in pieces(linked):
-        new = from_piece(piece)
-        converted.append(new + "\n" * (piece.text.count("\n") - new.count("\n")))
-    return "\n".join(converted)
+        new = from_piece(piece).split("\n")
+        if len(lines) >= piece.line and not new[0]:  # an alert's closing fence took this line
+            del new[0]
+        lines += new
+        lines += [""] * (piece.line + piece.text.count("\n") - len(lines))
+    return "\n".join(lines)
 
 
 def has_prose(piece: Piece) -> bool:

@@ -7,6 +7,8 @@ from pathlib import Path
 
 from docutils import nodes
 
+from github_markdown import directives_of
+
 sys.path.append(str(Path(__file__).resolve().parents[2] / "tests/house"))
 
 from include_graph import is_forwarding  # noqa: E402
@@ -17,7 +19,12 @@ LINE = re.compile(r"^%headers (\w+)$", re.MULTILINE)
 def folders(reference):
     """The folders of code/ that the pages in the directory `reference` show."""
     return [folder for page in sorted(reference.glob("*.md"))
-            for folder in LINE.findall(page.read_text(encoding="utf-8"))]
+            for folder in LINE.findall(directives_of(page))]
+
+
+def names_in(folder: Path) -> list[str]:
+    """The headers that the reference shows for this folder."""
+    return sorted(path.name for path in folder.glob("*.h") if not is_forwarding(path))
 
 
 def sections(folder, names):
@@ -29,8 +36,7 @@ def sections(folder, names):
 def expand(text, code):
     """`text` with every `%headers` line expanded; `code` is where the folders are."""
     def headers(line):
-        return sections(line[1], sorted(path.name for path in (code / line[1]).glob("*.h")
-                                        if not is_forwarding(path)))
+        return sections(line[1], names_in(code / line[1]))
 
     return LINE.sub(headers, text)
 

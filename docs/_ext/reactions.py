@@ -19,6 +19,7 @@ COMPLETE = "AvailableNode"
 NODE = re.compile(r"using (\w+) =\s*(Node|With)<([^>]*)>(?:::type)?;")
 DECLARED = re.compile(r"using (hears|objects_to) =\s*(?:Events|Questions)<(.*?)>;", re.DOTALL)
 ITEM = re.compile(r"\w+(?:<\w+>)?")
+COLUMNS = {"hears": ("event", "heard by"), "objects_to": ("question", "may be objected to by")}
 
 
 def parts(headers, node):
@@ -60,8 +61,7 @@ class Reactions(SphinxDirective):
             self.env.note_dependency(str(file))
         found = read()
         return [table(heads, [(what, names) for (of, what), names in found.items() if of == verb])
-                for verb, heads in (("hears", ("event", "heard by")),
-                                    ("objects_to", ("question", "may be objected to by")))]
+                for verb, heads in COLUMNS.items()]
 
 
 def table(heads, reacting):

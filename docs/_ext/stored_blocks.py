@@ -20,7 +20,8 @@ from pathlib import PurePosixPath
 FIGURES = ("scenario", "playground", "picture")
 NAMES = (*FIGURES, "trial", "plain", "listing", "literalinclude", "command", "clause", "clauses",
          "curve-table", "exercise", "own-raft-levels", "own-raft-editor", "chapter-links",
-         "checkpoint", "draft")
+         "checkpoint", "draft", "exercise-help", "exercises", "toctree", "headers", "house",
+         "reactions", "one-page")
 END = "<!-- end -->"
 TRIAL_PANELS = "panels:"
 OPENING = re.compile(rf"<!-- ({'|'.join(NAMES)})(?: +(.*?))??( *-->)? *")

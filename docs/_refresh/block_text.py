@@ -3,6 +3,9 @@
 import json
 import os
 import re
+from collections.abc import Iterable
+from itertools import groupby
+from operator import attrgetter
 from pathlib import Path
 
 import battery
@@ -10,10 +13,15 @@ import clauses
 import command_output
 import curve_table
 import exercises
+import headers
+import one_page
 import plain_source
+import reactions
 import stored_pictures
 from code_edit import ADDED, REMOVED
-from exercise import chapter_name, load
+from docutils import nodes
+from exercise import Exercise, all_exercises, chapter_name, load
+from github_markdown import read_page
 from reader_files import Listing, ReaderFiles
 from regions import piece
 from stored_blocks import FIGURES, Block, blocks
@@ -51,6 +59,25 @@ def paragraphs(*parts: str) -> str:
     return "\n\n".join(part for part in parts if part)
 
 
+def bullets(items: Iterable[str]) -> str:
+    return "\n".join(f"- {item}" for item in items)
+
+
+def folded(title: str, text: str) -> str:
+    return f"<details><summary>{title}</summary>\n\n{text}\n\n</details>"
+
+
+def folded_hints(hints: list[str]) -> list[str]:
+    return [folded(f"Hint {number}", hint) for number, hint in enumerate(hints, 1)]
+
+
+def title_of(page: Path) -> str:
+    heading = re.search(r"(?m)^# (.+)", read_page(page))
+    if not heading:
+        raise ValueError(f"{page} has no title; start it with a heading")
+    return heading[1]
+
+
 class BlockText:
     """Writes the blocks of one page in order, and collects the pictures that they show."""
 
@@ -75,6 +102,9 @@ class BlockText:
 
     def file_link(self, file: Path) -> str:
         return self.link(f"`{file.relative_to(ROOT).as_posix()}`", file)
+
+    def with_relative_links(self, text: str) -> str:
+        return re.sub(r"\]\(/([^#)]+)", lambda link: f"]({self.relative(ROOT / link[1])}", text)
 
     def anchor(self, block: Block) -> str:
         """If a page shows the same thing twice, links lead to the first."""
@@ -132,6 +162,10 @@ class BlockText:
             f"<sub>In the built book, this cluster is live. To repeat the run in a terminal: "
             f"`./learn run` {self.file_link(file)} `--without {rule}`</sub>")
 
+    def house(self, _: Block) -> str:
+        return paragraphs(self.image(stored_pictures.of_house()),
+                          "<sub>Only the built book shows the numbers and the thicker arcs.</sub>")
+
     # ---- Code and output
 
     def code(self, block: Block, place: str, code: str) -> str:
@@ -185,6 +219,40 @@ class BlockText:
         options = {name: value.split() for name, value in block.options.items()}
         return "\n".join(curve_table.markdown(data, options))
 
+    def reactions(self, _: Block) -> str:
+        found = reactions.read()
+        return paragraphs(*(
+            "\n".join([f"| {' | '.join(columns)} |", "|---|---|",
+                       *(f"| `{event}` | {', '.join(parts)} |"
+                         for (of, event), parts in found.items() if of == verb)])
+            for verb, columns in reactions.COLUMNS.items()))
+
+    # ---- Lists of pages and files
+
+    def toctree(self, block: Block) -> str:
+        if "hidden" in block.options:
+            return ""
+        links = []
+        for entry in (line for line in block.head if not line.startswith(":")):
+            titled = re.fullmatch(r"(.+) <(.+)>", entry)
+            title, name = titled.groups() if titled else ("", entry)
+            path = os.path.relpath(locate(self.page, f"{name}.md"), ROOT)
+            pages = sorted(ROOT.glob(path))
+            if not pages:
+                raise ValueError(f"there is no page {path}")
+            links += [self.link(title or title_of(page), page) for page in pages]
+        caption = block.options.get("caption", "").strip('"')
+        return paragraphs(caption and f"**{caption}**", bullets(links))
+
+    def headers(self, block: Block) -> str:
+        """Each link has the anchor of the header's section in the built book."""
+        folder = ROOT / "code" / block.argument
+        if not folder.is_dir():
+            raise ValueError(f"there is no folder code/{block.argument}")
+        return bullets(f'<a name="{folder.name}{name.replace(".", "")}"></a>'
+                       + self.link(f"`{folder.name}/{name}`", folder / name)
+                       for name in headers.names_in(folder))
+
     # ---- Rules
 
     def clause(self, block: Block) -> str:
@@ -195,12 +263,53 @@ class BlockText:
         return "\n".join(f"- {escaped(clause['says'])} <sub>{clause['from']}</sub>"
                          for clause in clauses.clauses().values())
 
+    def one_page(self, block: Block) -> str:
+        chapters = {stated.argument: page for page in sorted(ROOT.glob("chapters/*/chapter.md"))
+                    for stated in blocks(read_page(page)) if stated.name == "clause"}
+
+        def rule(clause: dict[str, str]) -> nodes.raw:
+            page = chapters.get(clause["id"])
+            link = self.link(f"chapter {int(page.parent.name[:2])}", page) if page else ""
+            return nodes.raw("", f"{escaped(clause['says'])} {link}".rstrip())
+
+        def markdown(node: nodes.Element) -> str:
+            if isinstance(node, nodes.bullet_list):
+                return bullets(markdown(item[0]) for item in node)
+            if isinstance(node, nodes.raw):
+                return str(node.astext())
+            if isinstance(node[0], nodes.literal):
+                return f"`{node[0].astext()}` {escaped(node[1].astext())}".rstrip()
+            return f"{'##' if 'one-page-title' in node['classes'] else '###'} {node.astext()}"
+
+        code = [file.read_text(encoding="utf-8") for file in sorted(one_page.CODE.glob("*/*.h"))]
+        return paragraphs(*(markdown(node) for box in one_page.page(code, block.argument, rule)
+                            for node in box))
+
     # ---- Exercises and the way on
 
     def exercise(self, block: Block) -> str:
-        exercise = load(ROOT / "exercises" / self.page.parent.name / block.argument)
+        return self.exercise_link(load(ROOT / "exercises" / self.page.parent.name / block.argument))
+
+    def exercise_link(self, exercise: Exercise) -> str:
         title = f"Exercise {exercise.number}: {escaped(exercise.title)}"
         return f"{self.link(title, exercise.folder / 'exercise.md')} · {exercises.facts(exercise)}"
+
+    def exercises(self, _: Block) -> str:
+        return paragraphs(*(
+            paragraphs(f"## Chapter {int(chapter[:2])}: {chapter_name(chapter)}",
+                       bullets(map(self.exercise_link, found)))
+            for chapter, found in groupby(all_exercises(), attrgetter("chapter"))))
+
+    def exercise_help(self, _: Block) -> str:
+        exercise = load(self.page.parent)
+        parts = [exercises.about(exercise), exercises.in_terminal(exercise)]
+        if exercise.kind in ("read", "break"):
+            sheet = exercise.starter.read_text(encoding="utf-8")
+            parts += ["The questions:", fenced("text", [sheet.rstrip()])]
+        solution = folded("Solution and explanation",
+                          "Read [the solution](solution) and [its explanation](discussion.md).")
+        return self.with_relative_links(
+            paragraphs(*parts, *folded_hints(exercise.hints()), solution))
 
     def own_raft_editor(self, _: Block) -> str:
         starter = self.link("the starter file", battery.HOME / "starter/raft.js")
@@ -210,11 +319,8 @@ class BlockText:
         parts = []
         for level in exercises.levels_of(block.argument.split()):
             parts += [f'<a name="level-{level.number}"></a>**Level {level.number}: {level.title}**',
-                      exercises.demand(level)]
-            parts += [f"<details><summary>Hint {number}</summary>\n\n{hint}\n\n</details>"
-                      for number, hint in enumerate(level.hints(), 1)]
-        return re.sub(r"\]\(/([^#)]+)", lambda link: f"]({self.relative(ROOT / link[1])}",
-                      paragraphs(*parts))
+                      exercises.demand(level), *folded_hints(level.hints())]
+        return self.with_relative_links(paragraphs(*parts))
 
     def chapter_links(self, _: Block) -> str:
         folder = self.page.parent

@@ -30,6 +30,7 @@ from stored_blocks import Block, Code, PageError, Piece, pieces  # noqa: E402
 from stored_pictures import is_generated  # noqa: E402
 
 PAGES = ("README.md", "chapters", "docs", "exercises")
+PICTURES = ("diagrams/*/*.svg", "exercises/*/*/*.svg")
 MISTAKES = (command.Differs, BadExercise, NoSuchRegion, RunFailed, LookupError, OSError, ValueError)
 
 
@@ -175,7 +176,7 @@ def main(arguments: list[str]) -> int:
     stale = {file: text for file, text in result.files.items() if stored_text(file) != text}
     # Only a complete run knows which pictures are still in use.
     unused = [] if options.paths or result.errors else [
-        file for file in sorted(ROOT.glob("diagrams/*/*.svg"))
+        file for pattern in PICTURES for file in sorted(ROOT.glob(pattern))
         if file not in result.files and is_generated(file)]
 
     for file, text in stale.items():

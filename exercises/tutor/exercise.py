@@ -6,6 +6,7 @@
       hints.md          three hints, each plainer than the one before, with lines '---' between
       run.raft          for the kinds "read" and "break", unless the run is one of diagrams/; of
                         a "build", what the whole node must play with the reader's rule
+      run.svg           the picture of run.raft, which ./learn refresh writes
       run.txt           for a "break" of what no scenario can play: the run, as its test proves it
       starter/          what the reader begins with
       solution/         the book's solution
@@ -39,6 +40,9 @@ KINDS = {
     "score": "inject faults to keep the cluster without a leader",
 }
 CONDITIONS = ("expect", "happened", "never", "statements", "stale_read")    # docs/authoring.md
+# In exercise.md, each is a stored block or a MyST directive.
+HELP = re.compile(r"\n(?:<!-- exercise-help -->|```\{exercise-help\})")
+SCENARIO = re.compile(r"(?s)<!-- scenario (\S+).*?<!-- end -->|```\{scenario\} (\S+)\n.*?```")
 MEDALS = ("bronze", "silver", "gold")
 
 
@@ -157,12 +161,11 @@ class Exercise:
     def goal(self):
         """The page without its heading and the directive that adds hints and solution. A run that
         the book shows as a picture is named by the command that shows it here."""
-        lines = self.text("exercise.md").split("\n```{exercise-help}")[0].splitlines()
-        return re.sub(r"```\{scenario\} (\S+)\n.*?```", self.command, "\n".join(lines[1:]).strip(),
-                      flags=re.DOTALL)
+        lines = HELP.split(self.text("exercise.md"))[0].splitlines()
+        return SCENARIO.sub(self.command, "\n".join(lines[1:]).strip())
 
     def command(self, found):
-        named = found[1]
+        named = found[1] or found[2]
         path = named[1:] if named.startswith("/") else f"exercises/{self.name}/{named}"
         return f"```text\n./learn run {path} --transcript\n```"
 

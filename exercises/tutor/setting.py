@@ -29,8 +29,10 @@ def homes_of_types(file):
     names = set(re.findall(r"\braft::(?:(?:storage|store)::)?(\w+)\b(?!;)", text))
     homes = {}
     for header in sorted(CODE.rglob("*.h")):
+        if not names:
+            break
         text = header.read_text(encoding="utf-8")
-        here = sorted(name for name in names if defines(text, name))
+        here = sorted(name for name in names if name in text and defines(text, name))
         if here:
             homes[str(header.relative_to(ROOT))] = here
             names -= set(here)

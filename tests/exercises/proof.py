@@ -20,7 +20,7 @@ sys.path[:0] = [str(ROOT / "exercises/tutor"), str(ROOT / "tests/house")]
 import program  # noqa: E402
 import verdict  # noqa: E402
 from clauses import tests_of  # noqa: E402
-from exercise import BadExercise, all_exercises  # noqa: E402
+from exercise import HELP, BadExercise, all_exercises  # noqa: E402
 
 FILES = {"exercise.toml", "exercise.md", "hints.md", "discussion.md", "starter", "solution"}
 
@@ -36,7 +36,7 @@ def file_complaints(exercise, clauses):
     wanted |= {"run.txt"} if exercise.kind == "break" and exercise.test else set()
     for name in sorted(wanted - there):
         yield f"lacks {name}"
-    for name in sorted(there - wanted - {"old-questions.txt"}):
+    for name in sorted(there - wanted - {"old-questions.txt", "run.svg"}):
         yield f"has a stray {name}"
     if wanted - there:
         return
@@ -65,8 +65,8 @@ def file_complaints(exercise, clauses):
         yield f"has a title of {len(exercise.title)} letters; {LONGEST_TITLE} fit into the list"
     if not 1 <= exercise.grade <= 3:
         yield f"has grade {exercise.grade}; grades are 1 to 3"
-    if "```{exercise-help}\n```" not in exercise.text("exercise.md"):
-        yield "exercise.md lacks the directive exercise-help"
+    if not HELP.search(exercise.text("exercise.md")):
+        yield "exercise.md lacks the block exercise-help"
     if not exercise.text("exercise.md").startswith(f"# {exercise.title}\n"):
         yield "exercise.md does not begin with the title"
     for clause in exercise.clauses:

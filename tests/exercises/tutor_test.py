@@ -87,6 +87,13 @@ class Looks(unittest.TestCase):
                     if not line.startswith("    ./learn "):    # stays whole, to be copied
                         self.assertLessEqual(len(line), 80, f"{exercise.name}: {line}")
 
+    def test_a_task_names_the_command_for_its_run_and_has_no_stored_text(self):
+        goals = {exercise.number: exercise.goal() for exercise in all_exercises()}
+        self.assertIn("```text\n./learn run diagrams/04-safety/figure-8.raft --transcript\n```",
+                      goals["4.4"])
+        for number, goal in goals.items():
+            self.assertNotRegex(goal, r"<!--|<details>|!\[|```\{", number)
+
     def test_a_link_to_the_manual_shows_its_file(self):
         self.assertEqual(self.page("See [this](../../docs/a.md)."), "See this (docs/a.md).")
         self.assertEqual(self.page("See [this](/docs/a.md#b)."), "See this (docs/a.md).")

@@ -71,6 +71,32 @@ class Forms(unittest.TestCase):
                          "```{design-note} Why?\nBecause.\n```")
         self.assertEqual(converted("> **Aside: `x`**\n>\n> Text."), "~~~~{aside} `x`\nText.\n~~~~")
 
+    def test_an_alert_becomes_a_warning_and_the_next_paragraph_keeps_its_line(self):
+        self.assertEqual(converted("> [!WARNING]\n> One.\n>\n> Two.\n\nText.\n\nMore."),
+                         ":::{warning}\nOne.\n\nTwo.\n:::\nText.\n\nMore.")
+
+    def test_a_warning_in_a_step_stays_in_that_step(self):
+        self.assertEqual(converted("1. Stop.\n\n   > **Warning**\n   >\n   > Really.\n\n2. Go."),
+                         "1. Stop.\n\n   :::{warning}\n   Really.\n   :::\n\n2. Go.")
+
+    def test_a_glossary_entry_can_have_several_terms(self):
+        page = "<!-- glossary -->\n**log**,\n**WAL**:\nA **file**.\n\n**term**:\nA number.\n"
+        self.assertEqual(converted(page + "<!-- end glossary -->"),
+                         "```{glossary}\nlog\nWAL\n  A **file**.\n\nterm\n  A number.\n```")
+
+    def test_buttons_lose_their_separators(self):
+        self.assertEqual(converted("<!-- buttons -->\n[A](a.md) · [B](b.md)\n<!-- end buttons -->"),
+                         "```{container} first-ways\n[A](a.md) [B](b.md)\n```")
+
+    def test_lists_of_pages_and_headers_drop_their_stored_links(self):
+        self.assertEqual(converted("<!-- toctree\n:maxdepth: 1\na\n-->\n- [A](a.md)\n<!-- end -->"),
+                         "```{toctree}\n:maxdepth: 1\na\n```")
+        self.assertEqual(converted("<!-- headers core -->\n- log.h\n<!-- end -->"), "%headers core")
+
+    def test_tags_become_roles_except_in_code(self):
+        page = '2<sup>62</sup>, `<sup>2</sup>`, <span class="full-playground">play</span>'
+        self.assertEqual(converted(page), "2{sup}`62`, `<sup>2</sup>`, {full-playground}`play`")
+
     def test_links_become_moments_and_citations(self):
         page = f'[S1 wins](#figure-split "21ms / S2->S1") in [Figure 9.9](#figure-split).\n{FIGURE}'
         self.assertEqual(converted(page).partition("\n")[0],
@@ -103,7 +129,7 @@ class Chapters(unittest.TestCase):
         def headings(text):
             return [(i, line) for i, line in enumerate(text.split("\n")) if line.startswith("## ")]
 
-        for page in sorted(ROOT.glob("chapters/*/chapter.md")):
+        for page in [*ROOT.glob("chapters/*/chapter.md"), *ROOT.glob("docs/operations/*.md")]:
             text = read_page(page)
             self.assertEqual("\n".join(piece.text for piece in pieces(text)), text)
             self.assertEqual(headings(directives_of(page)), headings(text))

@@ -45,8 +45,8 @@ class Refresh(unittest.TestCase):
                      "diagrams/01-background", "diagrams/02-election"):
             shutil.copytree(ROOT / name, self.root / name, ignore=shutil.ignore_patterns("*.svg"))
         for name in ("docs/clauses.toml", "code/drawing/drawing.css",
-                     "code/playground/assemble.py"):
-            (self.root / name).parent.mkdir(exist_ok=True)
+                     "code/playground/assemble.py", "tests/house/include_graph.py"):
+            (self.root / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, self.root / name)
         (self.root / "README.md").touch()
         self.page = self.root / "chapters/02-election/chapter.md"
@@ -117,6 +117,32 @@ class Refresh(unittest.TestCase):
         self.assertIn(">S1 has won.</text>", self.picture.read_text(encoding="utf-8"))
         self.assertIn("![S1 (leader): no entries. S2 (follower): no entries. S2: voter.]",
                       self.page.read_text(encoding="utf-8"))
+
+    def test_a_toctree_lists_its_pages_unless_it_is_hidden(self):
+        contents = self.root / "docs/contents.md"
+        toctree = "<!-- toctree\n{}\n/chapters/*/chapter\nAgain <contents>\n-->\n{}<!-- end -->\n"
+        contents.write_text(toctree.format(':caption: "Part I"', "")
+                            + toctree.format(":hidden:", ""), encoding="utf-8")
+        self.refresh(contents)
+        links = "- [2. Elections](../chapters/02-election/chapter.md)\n- [Again](contents.md)\n"
+        self.assertEqual(contents.read_text(encoding="utf-8"),
+                         toctree.format(':caption: "Part I"', f"**Part I**\n\n{links}")
+                         + toctree.format(":hidden:", "\n"))
+        self.edit(contents, "<contents>", "<gone>")
+        self.assertIn("contents.md:1: there is no page docs/gone.md",
+                      self.refresh(contents, status=1))
+
+    def test_the_picture_of_the_folders_changes_only_with_their_dependencies(self):
+        self.page.write_text("<!-- house -->\n<!-- end -->\n", encoding="utf-8")
+        for folder in ("core", "node"):
+            (self.root / "code" / folder).mkdir()
+            (self.root / "code" / folder / "a.h").write_text("int a;\n", encoding="utf-8")
+        header = self.root / "code/node/a.h"
+        self.refresh()
+        self.edit(header, "int a;", '#include "core/a.h"\nint a;')
+        self.assertIn("Wrote diagrams/architecture/folders.svg", self.refresh())
+        self.edit(header, "int a;", '#include "core/b.h"\nint a;')
+        self.refresh("--check")
 
     def test_an_edit_that_is_made_during_the_run_is_not_lost(self):
         edits = "sed -n '' /dev/null; echo New. >> chapters/02-election/chapter.md"

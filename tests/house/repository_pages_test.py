@@ -13,13 +13,13 @@ ROOT = Path(__file__).resolve().parents[2]
 CHAPTERS = sorted(ROOT.glob("chapters/*/chapter.md"))
 CONTENTS = ROOT / "chapters/README.md"
 CONCLUSION = ROOT / "docs/further.md"
-PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", CONTENTS,
-         ROOT / "code/README.md", ROOT / "code/plain/README.md",
-         *sorted(ROOT.glob("chapters/*/*.md")), CONCLUSION,
-         *(ROOT / f"docs/{name}.md"
-           for name in ("preface", "five-minutes", "questions", "paxos", "clauses")),
-         *(ROOT / f"exercises/own-raft/{name}.md"
-           for name in ("own-raft", "protocol", "snapshots", "clients", "availability"))]
+FOLDERS = (".ci", "chapters", "code", "diagrams", "docs", "examples", "exercises", "tests")
+PAGES = sorted([*ROOT.glob("*.md"),
+                *(page for folder in FOLDERS for page in (ROOT / folder).rglob("*.md")
+                  if "node_modules" not in page.relative_to(ROOT).parts)])
+# Pages in other folders include these, so their links start at the root.
+INCLUDED = [*ROOT.glob("exercises/own-raft/levels/*/hints.md"),
+            *ROOT.glob("exercises/own-raft/browser/steps/*.md")]
 
 
 @cache
@@ -28,6 +28,11 @@ def rendered(page):
                                     "-e", "autolink", "-e", "tagfilter", page], encoding="utf-8")
 
 
+def without_code(page):
+    return re.sub(r"(?s)(<code[^>]*>).+?</code>", r"\1...</code>", rendered(page))
+
+
+@cache
 def anchors(page):
     """Explicit anchors, and those that GitHub makes from headings."""
     found = set(re.findall(r'<\w+ (?:name|id)="([^"]+)"', rendered(page)))
@@ -42,21 +47,47 @@ def anchors(page):
 
 def links(page):
     """The file and the anchor of each link and image that stays in the repository."""
+    def located(path):
+        return ROOT / path[1:] if path.startswith("/") and page in INCLUDED else page.parent / path
+
     addresses = (urlsplit(unescape(address))
                  for address in re.findall(r'<(?:a href|img src)="([^"]*)"', rendered(page)))
-    return [((page.parent / unquote(address.path)).resolve() if address.path else page,
+    return [(located(unquote(address.path)).resolve() if address.path else page,
              address.fragment) for address in addresses if not address.scheme]
 
 
 class RepositoryPages(unittest.TestCase):
-    def assert_no_page_has(self, pattern):
+    def assert_no_page_has(self, pattern, html=rendered):
         found = [(page.relative_to(ROOT).as_posix(), match) for page in PAGES
-                 for match in re.findall(pattern, rendered(page))]
+                 for match in re.findall(pattern, html(page))]
         self.assertEqual(found, [], "use the forms in docs/authoring.md, and run ./learn refresh")
 
     def test_no_page_shows_a_directive_a_role_or_an_empty_box(self):
-        self.assert_no_page_has(r'language-\{.*|\{[\w-]+\}<code>.*|<p>:::.*|<code[^>]*></code>'
-                                r"|\A<hr />|&lt;!--.*")
+        self.assert_no_page_has(r"language-\{.*|\{[\w-]+\}<code>.*|<code[^>]*></code>|\A<hr />")
+        self.assert_no_page_has(r":::.*|%headers.*|&lt;!--.*", without_code)
+
+    def test_no_alert_is_in_a_list_where_github_would_show_its_marker(self):
+        self.assert_no_page_has(r"(?m)^ +> \[!\w+\]", lambda page: page.read_text(encoding="utf-8"))
+
+    def test_hints_are_separated_by_rules_and_do_not_become_headings(self):
+        files = [page for page in PAGES if page.name == "hints.md"]
+        self.assertGreater(len(files), 100)
+        self.assertEqual([page for page in files if rendered(page).count("<hr />") != 2], [])
+
+    def test_an_exercise_folds_its_hints_and_only_links_to_its_solution(self):
+        exercises = [page for page in PAGES if page.name == "exercise.md"]
+        self.assertGreater(len(exercises), 100)
+        for page in exercises:
+            with self.subTest(page.parent.name):
+                *hints, solution = re.findall(r"(?s)<details>.*?</details>", rendered(page))
+                self.assertEqual([re.findall("<summary>(.*)</summary>", hint) for hint in hints],
+                                 [["Hint 1"], ["Hint 2"], ["Hint 3"]])
+                self.assertIn('href="discussion.md"', solution)
+                visible = re.sub(r"(?s)<details>.*?</details>", "", rendered(page))
+                self.assertIn("./learn exercise start", visible)
+                for name in ("hints.md", "discussion.md"):
+                    for text in re.findall(r"<p>.{60,}</p>", rendered(page.with_name(name))):
+                        self.assertNotIn(text, visible)
 
     def test_every_image_has_a_description_without_script_lines(self):
         self.assert_no_page_has(r'<img [^>]*alt="(?:.{0,20}"|[^"]*expected (?:\S+ ){1,3}= .*)')
