@@ -241,7 +241,9 @@ class PlainRaftCoverage(SmallHouse):
         for file in source.glob("chapters/*/*.md"):
             self.write(file.relative_to(source), file.read_text(encoding="utf-8"))
         self.write(page, (source / page).read_text(encoding="utf-8").replace(old, new))
-        return list(book_coverage.missing(self.root, Path(page).parent.name.partition("-")[2]))
+        version = Path(page).parent.name.partition("-")[2]
+        chapter = (self.root / page).with_name("chapter.md")
+        return list(book_coverage.missing(self.root, chapter, version))
 
     def test_a_new_or_changed_declaration_must_be_in_its_chapter(self):
         for page, old, new, name in [
