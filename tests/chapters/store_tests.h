@@ -5,6 +5,17 @@
 
 namespace chapter_tests {
 
+// This comes first, because the other tests of the server rely on the name of its file.
+SECTION(11, "The whole program");
+
+PROGRAM_TEST(the_server_leaves_the_file_of_chapter_10_alone) {
+  LiveCluster cluster;
+  cluster.start(1);
+  cluster.await("status", "S1 ");
+  expect("whether ./server 1 creates service1.data", access("service1.data", F_OK) == 0, true);
+  expect("whether it creates server1.data", access("server1.data", F_OK) == 0, false);
+}
+
 SECTION(11, "Revisions");
 
 TEST(each_change_gets_the_next_revision) {
@@ -236,12 +247,18 @@ TEST(revisions_history_and_leases_survive_a_snapshot) {
   }
 }
 
-PROGRAM_TEST(the_server_leaves_the_file_of_chapter_10_alone) {
-  LiveCluster cluster;
-  cluster.start(1);
-  cluster.await("status", "S1 ");
-  expect("whether ./server 1 creates service1.data", access("service1.data", F_OK) == 0, true);
-  expect("whether it creates server1.data", access("server1.data", F_OK) == 0, false);
+TEST(many_leases_expire_on_time_with_few_proposals_in_flight) {
+  Database database;
+  for (ServerId id = 1; id <= 3; ++id) {
+    for (int i = 0; i < 100; ++i) database.s(id).store.apply("grant 1");
+  }
+  database.tick(1000);
+  for (int i = 0; i < 100; ++i) {
+    database.tick(1);
+    expect_between("the uncommitted entries while 100 leases expire together",
+                   database.raft(1).last_index() - database.raft(1).commit_index, 0, 10);
+  }
+  database.expect_response("renew 100", "no such lease");
 }
 
 }  // namespace chapter_tests
