@@ -22,8 +22,8 @@
 #include <utility>
 
 #include "service/base/log_line.h"
+#include "service/http2/callback_waker.h"
 #include "service/http2/first_request.h"
-#include "service/listener/callback_waker.h"
 #include "service/listener/client_call.h"
 #include "service/listener/connection_router.h"
 #include "service/listener/header_probe.h"
