@@ -114,7 +114,7 @@ class Reports(unittest.TestCase):
 
     def test_a_function_that_only_the_tests_call_is_missing(self):
         self.write(2, "raft.h", "start_election", "begin_election")
-        self.expect_report(2, "no member named 'start_election'", r"Test: +\w+ \w+",
+        self.expect_report(2, "no member named 'start_election'", "Test: +several.*servers.h",
                            '"Starting an election" in .*, which shows start_election',
                            CXX="g++ -fsyntax-only")
 
@@ -132,6 +132,7 @@ class Reports(unittest.TestCase):
                            CXX="g++ -include unistd.h")
 
     def test_ctrl_c_stops_the_programs(self):
+        signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job ignores it
         started = self.folder.parent / "started"
         self.write(2, "main.cpp", "  Cluster cluster;\n",
                    f'  Cluster cluster;\n  std::fopen("{started}", "w");\n  pause();\n')
