@@ -5,7 +5,9 @@
 """
 
 import os
+import socket
 import sys
+import time
 import unittest
 from pathlib import Path
 
@@ -13,6 +15,7 @@ from cluster import PATIENCE, wait_until
 from grpc_client import Client, RequestFailed, Stream
 from grpc_cluster import GrpcCluster
 from light_client import field
+from single_member import post, read_all
 
 RAFTD = os.path.abspath(sys.argv[1])
 Metadata = list[tuple[str, str]]
@@ -106,6 +109,29 @@ class AbandonedCalls(LoginTest):
     def test_abandoned_logins_are_not_hashed(self) -> None:
         self.client.call("AuthEnable")
         self.assert_skipped("Authenticate")
+
+    def test_an_http_login_may_half_close_but_is_dropped_if_it_closes_later(self) -> None:
+        self.client.call("AuthEnable")
+        request = post("/v3/auth/authenticate", {"name": "root", "password": "secret"})
+
+        def send() -> socket.socket:
+            connection = socket.create_connection(("127.0.0.1", self.member.http_port), PATIENCE)
+            self.enterContext(connection).sendall(request)
+            return connection
+
+        def cost_of_half_closed_login() -> int:
+            start = self.cpu_ticks()
+            connection = send()
+            connection.shutdown(socket.SHUT_WR)
+            self.assertIn(b'"token"', read_all(connection))
+            return self.cpu_ticks() - start
+
+        one_hash = cost_of_half_closed_login()
+        abandoned = [send() for _ in range(90)]
+        time.sleep(1)
+        for connection in abandoned:
+            connection.close()
+        self.assertLess(cost_of_half_closed_login(), 15 * one_hash)
 
     def test_abandoned_password_changes_are_not_hashed(self) -> None:
         self.assert_skipped("UserChangePassword")

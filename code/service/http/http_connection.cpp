@@ -80,7 +80,7 @@ class HttpConnections::Connection final : public HttpAnswer,
 
   bool has_request() const {
     if (state_ == State::receiving) return parser_ && (parser_->got_some() || !input_.empty());
-    if (state_ == State::serving) return !exchange_.events && !exchange_.leaves_on_end_of_input;
+    if (state_ == State::serving) return !exchange_.events && !exchange_.leaves_from;
     return state_ == State::finishing;
   }
 
@@ -120,9 +120,9 @@ class HttpConnections::Connection final : public HttpAnswer,
       state_ == State::closed ? report_leaving() : check_end_of_input();
     });
   }
-  void leave_on_end_of_input() override {
-    post([this] {
-      exchange_.leaves_on_end_of_input = true;
+  void leave_on_end_of_input(std::chrono::milliseconds grace) override {
+    post([this, grace] {
+      exchange_.leaves_from = std::chrono::steady_clock::now() + grace;
       check_end_of_input();
     });
   }
@@ -193,7 +193,8 @@ class HttpConnections::Connection final : public HttpAnswer,
   void check_end_of_input() {
     if (state_ != State::serving || !(input_ended_ || input_is_full())) return;
     if (exchange_.events) return close();
-    if (exchange_.leaves_on_end_of_input) report_leaving();
+    const auto& from = exchange_.leaves_from;
+    if (from && std::chrono::steady_clock::now() >= *from) report_leaving();
   }
 
   void report_leaving() {

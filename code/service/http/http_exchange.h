@@ -2,8 +2,10 @@
 /// @file
 /// The state of one HTTP request and its response.
 
+#include <chrono>
 #include <cstddef>
 #include <functional>
+#include <optional>
 
 #include "service/http/http_headers.h"
 #include "service/http/http_listener.h"
@@ -17,7 +19,8 @@ struct HttpExchange {
   bool head_only = false;
   bool streaming = false;  ///< the header of a response in pieces is queued
   bool events = false;
-  bool leaves_on_end_of_input = false;
+  /// An end of input from this time on means that the client has left.
+  std::optional<std::chrono::steady_clock::time_point> leaves_from = {};
   std::function<void()> left = {};
 
   const char* stream_type() const { return events ? "text/event-stream" : "application/json"; }

@@ -32,6 +32,10 @@ using Json = nlohmann::ordered_json;
 // Larger responses are counted while they wait to be sent, and converted on a separate thread.
 constexpr std::size_t small_message_bytes = Admission::always_granted;
 
+// A client that half-closes does so right after its request. One that closes later has given up,
+// and its login must not hold up the others.
+constexpr std::chrono::milliseconds half_close_grace{100};
+
 // Consumes `bytes`.
 std::string json_of(grpc::ByteBuffer& bytes, const google::protobuf::Descriptor& type) {
   const std::size_t size = bytes.Length();
@@ -179,7 +183,8 @@ class JsonGateway::Call final : public grpc::ClientBidiReactor<ProtoMessage, grp
       self->left_ = true;
       self->context_.TryCancel();
     });
-    if (waits_without_limit(method_)) answer_->leave_on_end_of_input();
+    if (waits_without_limit(method_)) answer_->leave_on_end_of_input({});
+    if (method_.name() == "Authenticate") answer_->leave_on_end_of_input(half_close_grace);
     const std::string name = fmt::format("/{}/{}", method_.service()->full_name(), method_.name());
     grpc::TemplatedGenericStub<ProtoMessage, grpc::ByteBuffer>(shared_.channel)
         .PrepareBidiStreamingCall(&context_, name, {}, this);
