@@ -56,7 +56,8 @@ class FirstRequest : public std::enable_shared_from_this<FirstRequest> {
     if (error && error != boost::asio::error::would_block) return finish();
     inspect({buffer.data(), size});
     if (received_.size() >= max_bytes) return finish();
-    if (verdict_ == Verdict::for_grpc && !awaits_ack_) return finish();
+    // The detection of reset floods (listener/cancellations.h) needs to see resets as they arrive.
+    if (verdict_ == Verdict::for_grpc && (!awaits_ack_ || has_resets_)) return finish();
     if (verdict_ == Verdict::none) send_settings();
     socket_.async_wait(Socket::wait_read, [self = shared_from_this()](boost::system::error_code) {
       if (!self->finished_) self->read();
@@ -73,6 +74,7 @@ class FirstRequest : public std::enable_shared_from_this<FirstRequest> {
     }
     frames_.read(bytes, [&](const http2::FrameHeader& frame, std::size_t, std::string_view part) {
       has_frames_ = true;
+      has_resets_ = has_resets_ || frame.type == FrameType::rst_stream;
       if (verdict_ == Verdict::none && !can_wait(frame.type)) decide(Verdict::for_grpc);
       const bool is_ack =
           frame.type == FrameType::settings && frame.has(http2::ack_flag) && frame.length == 0;
@@ -149,6 +151,7 @@ class FirstRequest : public std::enable_shared_from_this<FirstRequest> {
   http2::FrameReader frames_{http2::preface_bytes};
   Verdict verdict_ = Verdict::none;
   bool has_frames_ = false;
+  bool has_resets_ = false;
   bool sent_settings_ = false;
   bool awaits_ack_ = false;
   bool finished_ = false;

@@ -16,6 +16,7 @@ enum class FrameType : std::uint8_t {
   data = 0,
   headers = 1,
   priority = 2,
+  rst_stream = 3,
   settings = 4,
   goaway = 7,
   window_update = 8,
