@@ -1,9 +1,6 @@
 #pragma once
 // Chapter 5: membership changes.
 
-#include <algorithm>
-#include <chrono>
-
 #include "programs.h"
 #include "servers.h"
 
@@ -52,6 +49,22 @@ TEST(a_server_uses_the_latest_configuration_in_its_log) {
          Ids{1, 2, 3, 4});
   reply_to(server, 2, append_after(0, 0, {2}));
   expect("the voters after that entry is overwritten", server.configuration().voters, Ids{1, 2, 3});
+}
+
+// This comes early, because the tests of catching up would blame their own section.
+SECTION(5, "Joint consensus");
+
+TEST(a_change_of_one_server_needs_no_joint_configuration) {
+  for (const Ids& voters : {Ids{1, 2}, Ids{1, 2, 3, 4}}) {
+    Cluster cluster;
+    start_empty(cluster, 4);
+    cluster.s(1).change_voters(voters);
+    for (int i = 0; i < 10; ++i) {
+      expect("the old voters during a change from { 1 2 3 } to " + Value(voters).text,
+             cluster.s(1).configuration().old_voters, Ids{});
+      cluster.hop();
+    }
+  }
 }
 
 SECTION(5, "Catching up a new server");
@@ -249,25 +262,14 @@ TEST(a_change_of_several_servers_goes_through_a_joint_configuration) {
 
 SECTION(5, "Keeping long logs fast");
 
-// In microseconds. We take the fastest of ten, because a busy machine can slow down any one.
-inline std::size_t cost_of_a_command(std::size_t uncommitted_entries) {
-  Server server = server_with(std::vector<Term>(uncommitted_entries, 1));
+TEST(a_command_does_not_make_the_leader_search_its_log) {
+  Server server = server_with(std::vector<Term>(1000, 1));
   elect(server);
-  auto fastest = std::chrono::steady_clock::duration::max();
-  for (int i = 0; i < 10; ++i) {
-    const auto start = std::chrono::steady_clock::now();
-    server.propose("x=1");
-    take_outbox(server);
-    fastest = std::min(fastest, std::chrono::steady_clock::now() - start);
-  }
-  return static_cast<std::size_t>(fastest / std::chrono::microseconds(1));
-}
-
-TEST(a_command_costs_no_more_in_a_long_log) {
-  const std::size_t in_short_log = cost_of_a_command(1);
-  expect_between("the microseconds for a command after 20,000 entries, against " +
-                     Value(in_short_log).text + " after one",
-                 cost_of_a_command(20'000), 0, 10 * in_short_log + 100);
+  server.propose("x=1");
+  expect("the last entry that configuration_cache has seen", server.configuration_cache.last_index,
+         server.last_index());
+  expect("the number of commit candidates in an uncommitted log of 1,002 entries",
+         server.commit_candidates().size(), 1);
 }
 
 SECTION(5, "Noticing a lost disk");

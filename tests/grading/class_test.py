@@ -21,7 +21,7 @@ from small_house import House  # noqa: E402
 
 CPP, SHEET, SCENARIO, HUNT, CONTEST = "1.1", "1.2", "2.3", "2.8", "6.2"
 TEXT = (SHEET, SCENARIO, HUNT, CONTEST)
-LEVELS = {1: 4, 4: 6, 17: 5, 21: 5, 23: 5}  # with their points
+LEVELS = {1: 4, 4: 6, 17: 5, 21: 5, 24: 5}  # with their points
 OPTIONS = ("--exercises", ",".join((CPP, *TEXT)), "--levels", ",".join(map(str, LEVELS)),
            "--time-limit", "3", "--wall-time-limit", "30", "--memory-limit", "512",
            "--output-limit", "10", "--compile-memory-limit", "1024", "--jobs", "3",
@@ -97,7 +97,7 @@ def fill(room):
         exercises("passed", CPP, *TEXT) | levels("passed"))
     add("raft elections", ELECTIONS_ONLY, "partial", levels("passed", 1) | levels("failed", 4))
     add("raft hangs.zip", HANGS_AND_CRASHES, "crashed",
-        levels("passed", 1, 4, 23) | levels("timeout", 21) | levels("crashed", 17))
+        levels("passed", 1, 4, 24) | levels("timeout", 21) | levels("crashed", 17))
     add("raft fakes results", FAKES_RESULTS, "exited-early", levels("exited-early"))
     add("raft binary", {OWN_RAFT: RAFT.read_bytes()[:4096]}, "malformed", levels("malformed"))
 
