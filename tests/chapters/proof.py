@@ -48,12 +48,13 @@ class Judge:
     def __init__(self, directory: Path, compiler: str) -> None:
         self.directory, self.compiler = directory, compiler
         self.headers = directory / "standard.h"
-        self.headers.write_text("".join(f"#include <{name}>\n" for name in STANDARD_HEADERS))
+        self.headers.write_text("".join(f"#include <{name}>\n" for name in STANDARD_HEADERS),
+                                encoding="utf-8")
         faster = ["-fpch-instantiate-templates"] if "clang" in compiler else []
         subprocess.run([compiler, *OPTIONS, *faster, "-x", "c++-header", self.headers, "-o",
                         f"{self.headers}.gch"], check=True)
         self.wrapper = directory / "compiler"
-        self.wrapper.write_text(CACHING_COMPILER)
+        self.wrapper.write_text(CACHING_COMPILER, encoding="utf-8")
         self.wrapper.chmod(0o755)
 
     def syntax_error(self, case: Case, folder: Path) -> str:

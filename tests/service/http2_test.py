@@ -74,7 +74,7 @@ class WithoutTls(SingleMember):
         self.start(options)
 
         def curl(url: str, *more: str) -> str:
-            return subprocess.run([*command, url, *more], capture_output=True, text=True,
+            return subprocess.run([*command, url, *more], capture_output=True, encoding="utf-8",
                                   timeout=PATIENCE, check=False).stdout
 
         for url, expected in ((self.member.client_url, "2 415"), (self.member.peer_url, "2 404")):
