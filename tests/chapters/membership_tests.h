@@ -266,6 +266,7 @@ TEST(a_command_does_not_make_the_leader_search_its_log) {
   Server server = server_with(std::vector<Term>(1000, 1));
   elect(server);
   server.propose("x=1");
+  expect("the voters", server.configuration().voters, Ids{1, 2, 3});
   expect("the last entry that configuration_cache has seen", server.configuration_cache.last_index,
          server.last_index());
   expect("the number of commit candidates in an uncommitted log of 1,002 entries",
