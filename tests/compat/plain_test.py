@@ -186,14 +186,14 @@ class Clients(unittest.TestCase):
                 self.check(version, new_client(version), old_server(version))
 
 
-@unittest.skipUnless(RELEASE == "94f2edb6", "only its old servers are saved solutions")
-class SavedSolutions(unittest.TestCase):
-    """The tests above run the servers of exercises 7.8 to 10.7 too."""
+if RELEASE == "94f2edb6":  # only its old servers are saved solutions
+    class SavedSolutions(unittest.TestCase):
+        """The tests above run the servers of exercises 7.8 to 10.7 too."""
 
-    def test_the_server_of_exercise_6_4_has_transactions(self):
-        with Cluster(old_server("cluster")) as cluster:
-            cluster.start()
-            self.assertEqual(cluster.call("txn 7A=Ada; get 7A"), "ok; Ada")
+        def test_the_server_of_exercise_6_4_has_transactions(self):
+            with Cluster(old_server("cluster")) as cluster:
+                cluster.start()
+                self.assertEqual(cluster.call("txn 7A=Ada; get 7A"), "ok; Ada")
 
 
 if __name__ == "__main__":
