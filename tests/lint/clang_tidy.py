@@ -37,6 +37,8 @@ INCLUDE_CHECKS = "--checks=-*,bugprone-suspicious-include,readability-duplicate-
 # A folder with this many new sources gets a unit of its own. Names clash between such folders, and
 # splitting one huge unit after each clash is slow.
 MIN_SOURCES_PER_FOLDER = 3
+# These compile only at the end of replica.h, so the units that include replica.h check them.
+PARTS_OF_REPLICA = ("code/plain/*/checks.h", "code/plain/*/voters.h")
 
 Flags = tuple[str, ...]
 
@@ -145,6 +147,8 @@ def jobs(root: Path, names: Sequence[str], _: Path,
     units: dict[Hashable, list[Path]] = {}
     sources = Counter(file.parent for file in checked if file.suffix == ".cpp")
     for file, flags in checked.items():
+        if any(map(file.match, PARTS_OF_REPLICA)):
+            continue
         folder = file.parent if sources[file.parent] >= MIN_SOURCES_PER_FOLDER else None
         alone = file.suffix == ".c" or ENTRY_POINT.search(file.read_bytes())
         include_path = tuple(flag for flag in flags if flag.startswith("-I"))
