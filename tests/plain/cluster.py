@@ -151,7 +151,9 @@ class Server:
 
 def without_status(log):
     """Also leaves out the notice that every server prints at its first start."""
-    lines = (line.partition(": ")[2] or line for line in log.splitlines())
+    # warnx writes a line in several parts, so the last one may be unfinished.
+    finished = log[:log.rfind("\n") + 1]
+    lines = (line.partition(": ")[2] or line for line in finished.splitlines())
     return [line for line in lines if not re.match(r"S\d+ .* in term \d+|found no ", line)]
 
 
