@@ -1,7 +1,7 @@
 # The three Debian packages. cpack.cmake.in sets the lower-case variables and includes this file.
 # Debian's libraft-dev is another project, so the names here say "raft-book".
 
-# The dependencies are those of this system, so the version names its release, as in 0.3+deb12.
+# The dependencies are those of this system, so the version names its release, as in 0.4+deb12.
 cmake_host_system_information(RESULT os QUERY DISTRIB_INFO)
 string(REGEX REPLACE "^debian$" deb release "${os_ID}")
 if(os_VERSION_ID)

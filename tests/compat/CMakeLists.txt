@@ -92,7 +92,7 @@ endforeach()
 
 if(TARGET raftd)
   set(built "")
-  foreach(release 5fd52e7f 94f2edb6)
+  foreach(release 5fd52e7f 94f2edb6 aea6053c)
     set(old ${CMAKE_BINARY_DIR}/releases/${release})
     # One at a time, so that a release finds the objects of the one before it in ccache.
     add_custom_command(OUTPUT ${old}/bin/raftd ${old}/bin/replica
