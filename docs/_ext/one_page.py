@@ -80,14 +80,14 @@ def page(headers, node, rule):
     messages = next(text for text in headers if "struct RequestVote {" in text)
     whole = nodes.container(classes=["one-page"])
     whole += box("State", [
-        ("On disk, before a message speaks of it", [named(*m) for m in remembers if m[0] in kept]),
+        ("On disk, saved before sending", [named(*m) for m in remembers if m[0] in kept]),
         ("In memory", [named(*m) for m in remembers if m[0] not in kept]),
-        ("And so", [rule(c) for head, found in known.items() if "state" in head for c in found])])
+        ("Rules", [rule(c) for head, found in known.items() if "state" in head for c in found])])
     for call in CALLS:
         whole += box(call, [
-            ("It says", [named(*m) for m in MEMBER.findall(body(messages, call))]),
-            ("The reply", [named(*m) for m in MEMBER.findall(body(messages, call + "Reply"))]),
-            ("Who receives it", [rule(c) for c in known[call]])])
+            ("Request", [named(*m) for m in MEMBER.findall(body(messages, call))]),
+            ("Reply", [named(*m) for m in MEMBER.findall(body(messages, call + "Reply"))]),
+            ("Rules for the receiver", [rule(c) for c in known[call]])])
     whole += box("Rules for servers", [(head, [rule(c) for c in known[head]])
                                        for head in dict.fromkeys(SERVERS.values())])
     return whole
