@@ -67,30 +67,39 @@ foreach(target book book-live)
 endforeach()
 add_dependencies(book book-text)
 
+# The EPUB and the PDF have two volumes each. The second volume reuses the first one's doctrees.
+set(RUN_SPHINX ${CMAKE_COMMAND} -E env RAFT_BUILD=${CMAKE_BINARY_DIR}
+  sh docs/run-sphinx.sh ${SPHINX})
+foreach(volume book companion)
+  list(APPEND WRITE_EPUBS
+    COMMAND ${RUN_SPHINX} ${BOOK}/epub-doctrees -j 2 -t for_epub -b epub -D volume=${volume}
+            . ${BOOK}/epub/${volume}
+    COMMAND ${PYTHON} docs/_ext/epub_finish.py ${BOOK}/epub/${volume}/Abookthatruns.epub
+            ${BOOK}/${volume}.epub)
+  list(APPEND WRITE_SINGLE_PAGES
+    COMMAND ${RUN_SPHINX} ${BOOK}/pdf-doctrees -j 2 -t for_pdf -b singlehtml -D volume=${volume}
+            . ${BOOK}/single)
+endforeach()
+
 # The same as an e-book: `cmake --build --preset release --target book-epub`.
 add_custom_target(book-epub
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${BOOK}/epub # Sphinx would pack stale files too
-  COMMAND ${CMAKE_COMMAND} -E env RAFT_BUILD=${CMAKE_BINARY_DIR}
-          sh docs/run-sphinx.sh ${SPHINX} ${BOOK}/epub-doctrees -j 2 -t for_epub -b epub
-          . ${BOOK}/epub
-  COMMAND ${PYTHON} docs/_ext/epub_finish.py ${BOOK}/epub/Abookthatruns.epub ${BOOK}/book.epub
+  ${WRITE_EPUBS}
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   COMMENT "Making the e-book"
   VERBATIM)
 
-# The same to be printed: one page, which a browser prints. `./learn book pdf` makes both.
+# The same to be printed: one page per volume, which a browser prints. `./learn book pdf` does both.
 add_custom_target(book-single
-  COMMAND ${CMAKE_COMMAND} -E env RAFT_BUILD=${CMAKE_BINARY_DIR}
-          sh docs/run-sphinx.sh ${SPHINX} ${BOOK}/pdf-doctrees -j 2 -t for_pdf -b singlehtml
-          . ${BOOK}/single
+  ${WRITE_SINGLE_PAGES}
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
-  COMMENT "Making the book as one page"
+  COMMENT "Making each volume as one page"
   VERBATIM)
 add_dependencies(book-epub raft-record)
 add_dependencies(book-single raft-record)
 add_custom_target(book-pdf
-  COMMAND ${PYTHON} -B docs/_publish/print_pdf.py ${BOOK}/single docs/epub.html
-          ${BOOK}/book.pdf
+  COMMAND ${PYTHON} -B docs/_publish/print_pdf.py ${BOOK}/single
+          docs/epub.html ${BOOK}/book.pdf docs/companion.html ${BOOK}/companion.pdf
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   COMMENT "Printing the book to PDF"
   VERBATIM)

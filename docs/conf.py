@@ -27,7 +27,7 @@ extensions = ["made_into", "myst_parser", "breathe", "sphinx_copybutton", "listi
               "trial", "epub_order", "terms", "runs", "figures", "numbered", "light_pages",
               "picture", "one_page", "excerpts", "reports", "tuning", "furo_repair", "root_links",
               "omitted_links", "removed_pages", "pdf_links", "own_raft_editor", "curve_table",
-              "github_markdown", "checkpoint"]
+              "github_markdown", "checkpoint", "volumes", "volume_links", "pdf_contents"]
 for_epub = tags.has("for_epub")  # noqa: F821, Sphinx provides it
 bound = for_epub or tags.has("for_pdf")  # noqa: F821, between covers, and read in order
 root_doc = "docs/epub" if bound else "docs/index"
@@ -41,7 +41,7 @@ exclude_patterns += (["docs/index.md", "docs/reference", "docs/architecture.md",
                       "docs/contributing.md", "docs/authoring.md", "docs/figures.md",
                       "code/README.md",
                       "docs/contents"]
-                     if bound else ["docs/epub.md"])
+                     if bound else ["docs/epub.md", "docs/companion.md"])
 source_suffix = {".md": "markdown"}
 myst_enable_extensions = ["colon_fence", "deflist"]
 myst_heading_anchors = 3

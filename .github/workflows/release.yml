@@ -61,6 +61,8 @@ jobs:
           path: |
             build/site/raft-book.pdf
             build/site/raft-book.epub
+            build/site/raft-book-companion.pdf
+            build/site/raft-book-companion.epub
           if-no-files-found: error
 
   publish:

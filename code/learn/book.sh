@@ -65,16 +65,20 @@ show_book() { # show_book [--open | --serve]
 
 build_epub() {
   build_targets "building the e-book" book-epub book-epub
-  local checker=/usr/bin/epubcheck
+  local checker=/usr/bin/epubcheck volume
   if [[ -e $checker ]] && has java; then
-    required_phase "checking the e-book" epubcheck java -jar $checker build/book/book.epub
+    for volume in book companion; do
+      required_phase "checking $volume.epub" epubcheck java -jar $checker build/book/$volume.epub
+    done
   fi
-  say "The e-book is at $(user_path build/book/book.epub)"
+  say "The e-book is at $(user_path build/book/book.epub)" \
+    "The exercises, whole programs and manuals are in $(user_path build/book/companion.epub)"
 }
 
 build_pdf() {
   build_targets "building the PDF" book-pdf book-pdf
-  say "The book is at $(user_path build/book/book.pdf)"
+  say "The book is at $(user_path build/book/book.pdf)" \
+    "The exercises, whole programs and manuals are in $(user_path build/book/companion.pdf)"
 }
 
 do_play() { # do_play [--serve [PORT]]

@@ -92,6 +92,7 @@ else()
   set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "book about the Raft consensus algorithm")
   set(CPACK_PACKAGE_DESCRIPTION "\
 The book teaches Raft by building it in C++. This package contains it as
-HTML with a playground, as a PDF and as an EPUB. To read it, open
+HTML with a playground, and as PDF and EPUB files with a companion volume
+of exercises and manuals. To read it, open
 /usr/share/doc/raft-book/html/index.html in a browser.")
 endif()

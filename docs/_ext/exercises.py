@@ -65,6 +65,8 @@ def card(env, exercise):
     line = nodes.paragraph()
     page = f"exercises/{exercise.name}/exercise"
     uri = builder().get_relative_uri(env.docname, page)
+    if builder().name == "singlehtml":  # it gives this form only for pages that it has read
+        uri = f"#document-{page}"
     line += nodes.reference("", f"Exercise {exercise.number}: {exercise.title}", internal=True,
                             refuri=uri, classes=["exercise-link"])
     line += nodes.inline("", facts(exercise), classes=["exercise-facts"])

@@ -1,4 +1,5 @@
-"""Turns links to the pages that the e-book and the PDF omit into plain text."""
+"""Turns links to the pages that an edition omits into plain text. The e-book and the PDF add the
+page's path in the repository."""
 
 import posixpath
 
@@ -8,11 +9,13 @@ from sphinx.application import Sphinx
 
 
 def unlink(app: Sphinx, doctree: nodes.document) -> None:
-    folder = posixpath.dirname(app.env.docname)
+    folder, omitted = posixpath.dirname(app.env.docname), set(app.config.exclude_patterns)
     for link in list(doctree.findall(addnodes.pending_xref)):
-        path = posixpath.normpath(posixpath.join(folder, link["reftarget"].partition("#")[0]))
-        if link["reftype"] == "myst" and path.lstrip("/") in app.config.exclude_patterns:
-            link.replace_self(link.children)
+        target = posixpath.join(folder, link["reftarget"].partition("#")[0])
+        path = posixpath.normpath(target).lstrip("/")
+        if link["reftype"] == "myst" and omitted & {path, posixpath.dirname(path)}:
+            note = nodes.inline("", f" ({path})", classes=["directions"])
+            link.replace_self(link.children + [note] * bool(app.config.volume))
 
 
 def setup(app: Sphinx) -> dict[str, bool]:

@@ -13,7 +13,7 @@ from docutils import nodes
 from sphinx import addnodes
 from sphinx.application import Sphinx
 
-CROSS_REFERENCE = re.compile(r"[^#:]*#document-([^#]+)#(.+)")
+CROSS_REFERENCE = re.compile(r"[^#:]*#document-([^#]+)(?:#(.+))?")
 RAW_ANCHOR = re.compile(r'<span id="([^"]+)">')
 RELATIVE_LINK = re.compile(r'(<a\b[^>]*?) href="(?![a-z]+:)([^"#]*)([^"]*)"')
 
@@ -28,8 +28,13 @@ def elements(node: Any, document: str = "") -> Iterator[tuple[str, Any]]:
             yield from elements(child, document)
 
 
+def page_number(document: str, anchor: str) -> str:
+    """A blank that docs/_publish/page_numbers.py fills in. The place can be in either volume."""
+    return f'<span class="page-number" data-of="{document}#{anchor}"></span>'
+
+
 def make_ids_unique(doctree: nodes.document) -> dict[tuple[str, str], str]:
-    """Returns the new ID for each (document, old ID)."""
+    """Returns the new ID for each (document, old ID). The old ID "" is the document's title."""
     seen: Counter[str] = Counter()
     renamed: dict[tuple[str, str], str] = {}
     for document, node in elements(doctree):
@@ -38,6 +43,8 @@ def make_ids_unique(doctree: nodes.document) -> dict[tuple[str, str], str]:
             if seen[name] > 1:
                 node["ids"][position] = f"{name}--{seen[name]}"
             renamed.setdefault((document, name), node["ids"][position])
+        if isinstance(node, nodes.section):  # Sphinx's own anchor comes before the page break
+            renamed.setdefault((document, ""), node["ids"][0])
     # Anchors in raw HTML only keep old web links working, and must not shadow a section.
     for _, node in elements(doctree):
         anchor = RAW_ANCHOR.fullmatch(node.astext()) if isinstance(node, nodes.raw) else None
@@ -52,9 +59,13 @@ def on_resolved(app: Sphinx, doctree: nodes.document, docname: str) -> None:
     renamed = make_ids_unique(doctree)
     for document, link in elements(doctree):
         if match := CROSS_REFERENCE.fullmatch(link.get("refuri", "")):
-            link["refuri"] = "#" + renamed.get((match[1], match[2]), match[2])
+            link["refuri"] = "#" + renamed.get((match[1], match[2] or ""), match[2])
         elif "refid" in link:
             link["refid"] = renamed.get((document, link["refid"]), link["refid"])
+    # Chromium records the page of an ID only if a link leads to it.
+    places = "".join(f'<a href="#{name}" data-place="{document}#{anchor}"></a>'
+                     for (document, anchor), name in renamed.items())
+    doctree += nodes.raw("", f"<div hidden>{places}</div>", format="html")
 
 
 def within_page(body: str, page: str) -> str:

@@ -69,6 +69,8 @@ class Trial(SphinxDirective):
             parts = told(words, lost)
             if is_live(builder(), self.config):
                 parts = self.live(data, lost) + parts + "</div>"
+            else:
+                parts = self.rule() + parts
         except RunFailed as problem:
             raise self.error(f"trial {relative}: {problem}")
         box = nodes.container(classes=["trial", "playground"])
@@ -77,6 +79,12 @@ class Trial(SphinxDirective):
         still = nodes.container(classes=["picture"])
         still += html(panel_option.drawn(self, self.arguments[0]))
         return [still, box] if "panels" in self.options else [box]
+
+    def rule(self) -> str:
+        """The rule and its line of code, which a live trial shows beside its switch."""
+        line = self.options["line"].partition(" ")[2]
+        return (f'<div class="trial-told"><p><strong>Rule.</strong> {escape(self.options["means"])}'
+                f"</p><p><code>{escape(line)}</code></p></div>")
 
     def recorded(self, scenario, node, words):
         """The run without the rule, if all is well with both."""

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Combines the HTML book, the PDF and the EPUB into one static site. `./learn site` runs it.
+"""Combines the HTML book, the PDFs and the EPUBs into one static site. `./learn site` runs it.
 
 The published address is taken from the environment variable RAFT_BOOK_ADDRESS, if that is set.
 SITE is replaced only after the new site is complete and has passed the checks.
@@ -16,7 +16,9 @@ from address import normalized
 from build_paths import leaks
 
 CHECKOUT = Path(__file__).absolute().parents[2]
-DOWNLOADS = {"raft-book.pdf": "book.pdf", "raft-book.epub": "book.epub"}
+DOWNLOADS = {"raft-book.pdf": "book.pdf", "raft-book.epub": "book.epub",
+             "raft-book-companion.pdf": "companion.pdf",
+             "raft-book-companion.epub": "companion.epub"}
 
 
 def fill(site: Path, book: Path, address: str) -> None:
@@ -55,7 +57,7 @@ def assemble(book: Path, site: Path, address: str, checkout: Path = CHECKOUT) ->
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("book", type=Path, metavar="BOOK",
-                        help="the folder with site-html/, book.pdf and book.epub")
+                        help="the folder with site-html/ and both volumes as PDF and EPUB")
     parser.add_argument("site", type=Path, metavar="SITE",
                         help="the folder to create, on the same file system")
     options = parser.parse_args()

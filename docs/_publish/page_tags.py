@@ -39,9 +39,14 @@ def with_preview(page: str, name: str, address: str, shared: list[str]) -> str:
 
 def with_downloads(front_page: str, downloads: dict[str, int]) -> str:
     """The front page with links to these files (name: size in bytes) at the top of the site."""
-    links = " or ".join(f'<a href="../{name}" download>{name.rpartition(".")[2].upper()}</a>'
-                        f"&nbsp;({size / 1e6:.1f}&nbsp;MB)" for name, size in downloads.items())
-    paragraph = f'<p class="downloads">To read offline, download the book as {links}.</p>\n'
+    def links(stem: str) -> str:
+        return " or ".join(f'<a href="../{stem}.{kind}" download>{kind.upper()}</a>&nbsp;'
+                           f"({downloads[f'{stem}.{kind}'] / 1e6:.1f}&nbsp;MB)"
+                           for kind in ("pdf", "epub"))
+
+    paragraph = (f'<p class="downloads">To read offline, download the book as {links("raft-book")},'
+                 " and its companion, with the exercises and manuals, as "
+                 f'{links("raft-book-companion")}.</p>\n')
     page, count = START_LINKS.subn(lambda match: match[0] + paragraph, front_page, count=1)
     if not count:
         raise ValueError(f"{FRONT_PAGE} has no 'first-ways' container for the download links")

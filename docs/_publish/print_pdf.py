@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Prints an HTML page to a PDF file with Chromium. A failed run leaves the old file as it was."""
+"""Prints HTML pages to PDF files with Chromium. A failed run leaves the old files as they were."""
 
 import argparse
 import hashlib
@@ -8,7 +8,11 @@ import re
 import subprocess
 import sys
 import tempfile
+from collections.abc import Callable
+from functools import partial
 from pathlib import Path
+
+import page_numbers
 
 FLAGS = [
     "--headless", "--disable-gpu", "--no-pdf-header-footer", "--generate-pdf-document-outline",
@@ -20,6 +24,9 @@ FLAGS = [
 # Chromium's messages where user namespaces are forbidden, as in containers and on CI runners.
 SANDBOX_FAILURE = re.compile(r"No usable sandbox|SUID sandbox helper|to new namespace"
                              r"|FATAL.*(sandbox/linux|credentials\.cc|zygote_host)")
+# The first draft needs only the layout, so it saves the time for painting.
+INVISIBLE = "<style>body * { visibility: hidden !important; }</style>"
+ATTEMPTS = 3
 
 
 def run_chromium(page: Path, pdf: Path, sandbox: bool) -> str:
@@ -49,31 +56,66 @@ def print_pdf(page: Path, pdf: Path, is_root: bool) -> None:
     incomplete.replace(pdf)
 
 
+def print_text(html: str, page: Path, pdf: Path) -> dict[str, int]:
+    """Prints `html` with the assets of `page`. Returns the page number of each place in it."""
+    copy = page.with_suffix(".printing.html")
+    copy.write_text(html, encoding="utf-8")
+    try:
+        print_pdf(copy, pdf, is_root=os.geteuid() == 0)
+    finally:
+        copy.unlink()
+    return page_numbers.pages_of_places(html, pdf.read_bytes())
+
+
+def print_volumes(volumes: dict[Path, Path]) -> None:
+    """Prints each page to its PDF. The volumes cite each other's page numbers, so drafts come
+    first. Raises OSError or ValueError."""
+    texts = {page: page.read_text(encoding="utf-8") for page in volumes}
+
+    def print_all(edit: Callable[[str], str]) -> dict[str, int]:
+        return {place: number for page, pdf in volumes.items() for place, number
+                in print_text(edit(texts[page]), page, pdf.with_suffix(".draft")).items()}
+
+    pages = print_all(lambda html: html.replace("</head>", f"{INVISIBLE}</head>", 1))
+    for _ in range(ATTEMPTS):  # print.css reserves room for the numbers, so one should be enough
+        cited, pages = pages, print_all(partial(page_numbers.filled, pages=pages))
+        if pages == cited:
+            for pdf in volumes.values():
+                pdf.with_suffix(".draft").replace(pdf)
+            return
+    raise ValueError("the page numbers keep moving the text; check .page-number in print.css")
+
+
 def digest(folder: Path) -> str:
-    """Changes when a file in `folder` or this script changes."""
-    files = sorted(path for path in folder.rglob("*") if path.is_file())
-    return hashlib.sha256(b"".join(map(Path.read_bytes, [Path(__file__), *files]))).hexdigest()
+    """Changes when a file in `folder` or these scripts change."""
+    files = [Path(__file__), Path(page_numbers.__file__),
+             *sorted(path for path in folder.rglob("*") if path.is_file())]
+    return hashlib.sha256(b"".join(map(Path.read_bytes, files))).hexdigest()
 
 
-def print_if_changed(folder: Path, page: str, pdf: Path) -> None:
-    """Printing the book takes minutes, and Sphinx rewrites the page even if nothing changed."""
-    stamp, inputs = pdf.with_suffix(".inputs"), digest(folder)
-    if pdf.exists() and stamp.exists() and stamp.read_text(encoding="utf-8") == inputs:
+def print_if_changed(folder: Path, volumes: dict[str, Path]) -> None:
+    """Printing the book takes minutes, and Sphinx rewrites the pages even if nothing changed."""
+    stamp, inputs = next(iter(volumes.values())).with_suffix(".inputs"), digest(folder)
+    if (all(map(Path.exists, [stamp, *volumes.values()]))
+            and stamp.read_text(encoding="utf-8") == inputs):
         return
     stamp.unlink(missing_ok=True)
-    print_pdf(folder / page, pdf, is_root=os.geteuid() == 0)
+    print_volumes({folder / page: pdf for page, pdf in volumes.items()})
     stamp.write_text(inputs, encoding="utf-8")
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("folder", type=Path, help="the folder with the page and its assets")
-    parser.add_argument("page", help="the page's path in that folder")
-    parser.add_argument("pdf", type=Path)
+    parser.add_argument("folder", type=Path, help="the folder with the pages and their assets")
+    parser.add_argument("volumes", nargs="+", metavar="PAGE PDF",
+                        help="for each volume, its page's path in that folder and the output file")
     options = parser.parse_args()
+    pages, pdfs = options.volumes[::2], options.volumes[1::2]
+    if len(pages) != len(pdfs):
+        parser.error(f"give a PDF file after {pages[-1]}")
     try:
-        print_if_changed(options.folder, options.page, options.pdf)
-    except OSError as error:
+        print_if_changed(options.folder, dict(zip(pages, map(Path, pdfs))))
+    except (OSError, ValueError) as error:
         sys.exit(f"error: {error}")
 
 

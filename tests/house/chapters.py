@@ -16,7 +16,7 @@ SLUG = re.compile(r"(\d\d)-([a-z]+)")
 
 # The pages that list the chapters and their programs, for the HTML and for the EPUB and PDF.
 BOOKS = ("docs/index.md", "docs/epub.md")
-PROGRAMS = ("docs/contents/programs.md", "docs/epub.md")
+PROGRAMS = ("docs/contents/programs.md", "docs/companion.md")
 TOCTREE = re.compile(r"(?:```\{toctree\}|<!-- toctree)\n(.*?)(?:```|-->)", re.DOTALL)
 PART = re.compile(r':caption: "?Part ')
 ENTRY = re.compile(r"^[^:\n].*", re.MULTILINE)

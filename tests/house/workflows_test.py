@@ -87,7 +87,8 @@ class Release(unittest.TestCase):
         (self.folder / "gh").write_text(FAKE_GH, encoding="utf-8")
         (self.folder / "gh").chmod(0o755)
         self.add("12/raft_1~deb12_amd64.deb", "13/raft_1+deb13_amd64.deb", "books/raft-book.pdf",
-                 "books/raft-book.epub", "archives/raft-book-1-linux-arm64.tar.gz")
+                 "books/raft-book.epub", "books/raft-book-companion.pdf",
+                 "books/raft-book-companion.epub", "archives/raft-book-1-linux-arm64.tar.gz")
 
     def add(self, *names):
         for name in names:
@@ -126,20 +127,22 @@ class Release(unittest.TestCase):
                                           cwd=self.folder / "uploaded", env={"PATH": os.defpath})
         self.assertCountEqual(checked.splitlines(), [
             "raft_1.deb12_amd64.deb: OK", "raft_1+deb13_amd64.deb: OK", "raft-book.pdf: OK",
-            "raft-book.epub: OK", "raft-book-1-linux-arm64.tar.gz: OK"])
+            "raft-book.epub: OK", "raft-book-companion.pdf: OK", "raft-book-companion.epub: OK",
+            "raft-book-1-linux-arm64.tar.gz: OK"])
 
     def test_an_existing_release_gets_the_files(self):
         (self.folder / "exists").touch()
         self.assertEqual(self.published(), ["release", "upload", self.tag, "--clobber"])
-        self.assertEqual(len(list((self.folder / "uploaded").iterdir())), 6)
+        self.assertEqual(len(list((self.folder / "uploaded").iterdir())), 8)
 
     def test_one_package_cannot_replace_another(self):
         self.add("12/book_all.deb", "13/book_all.deb")
         self.assert_not_published(self.tag, "would be published as book_all.deb")
 
     def test_an_incomplete_release_is_not_published(self):
-        (self.folder / "the files/books/raft-book.pdf").unlink()
-        self.assert_not_published(self.tag, "no .pdf file")
+        for name in ("raft-book-companion.epub", "raft-book-companion.pdf", "raft-book.pdf"):
+            (self.folder / "the files/books" / name).unlink()
+            self.assert_not_published(self.tag, f"no {name} file")
         (self.folder / "the files/archives/raft-book-1-linux-arm64.tar.gz").unlink()
         self.assert_not_published(self.tag, "no .tar.gz file")
 

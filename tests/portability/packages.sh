@@ -87,7 +87,7 @@ test_library() {
 
 test_book() {
   local file
-  for file in index.html docs/index.html raft-book.pdf raft-book.epub; do
+  for file in index.html docs/index.html raft-book{,-companion}.{pdf,epub}; do
     as_reader test -s "/usr/share/doc/raft-book/html/$file" -a \
       -r "/usr/share/doc/raft-book/html/$file" || fail "the book has no readable $file"
   done

@@ -5,6 +5,8 @@ if(RAFT_PLAYGROUND)
   add_node_test("" site.browser ${CMAKE_CURRENT_SOURCE_DIR}/site.test.mjs)
   set_tests_properties(site.browser PROPERTIES
     ENVIRONMENT "RAFT_BUILD=${CMAKE_BINARY_DIR}" TIMEOUT 3600)
+  add_node_test("" site.volumes ${CMAKE_CURRENT_SOURCE_DIR}/volumes.test.mjs)
+  set_tests_properties(site.volumes PROPERTIES ENVIRONMENT "RAFT_BUILD=${CMAKE_BINARY_DIR}")
   add_node_test("" site.own_raft ${PROJECT_SOURCE_DIR}/tests/browser/own_raft.test.mjs)
   set_tests_properties(site.own_raft PROPERTIES TIMEOUT 3600 ENVIRONMENT
     "RAFT=$<TARGET_FILE:raft-program>;RAFT_SITE=${CMAKE_BINARY_DIR}/site")

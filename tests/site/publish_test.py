@@ -19,7 +19,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "docs/_publish"))
 from address import normalized  # noqa: E402
 from assemble_site import assemble  # noqa: E402
 from build_paths import path_pattern  # noqa: E402
-from print_pdf import print_if_changed, print_pdf  # noqa: E402
+from print_pdf import print_if_changed, print_pdf, print_volumes  # noqa: E402
 
 PREVIEW = ('<meta property="og:title" content="Raft">\n'
            '<meta property="og:description" content="A book.">\n'
@@ -79,6 +79,8 @@ class Assembly(InScratchFolder):
         self.write("book/site-html/.buildinfo", "")
         self.write("book/book.pdf", b"%PDF" + bytes(1_200_000))
         self.write("book/book.epub", "epub")
+        self.write("book/companion.pdf", b"%PDF" + bytes(100_000))
+        self.write("book/companion.epub", "epub")
 
     def page(self, name, title, head="", body=""):
         self.write(f"book/site-html/{name}", f"<head>{head}<title>{title}</title></head>{body}")
@@ -95,11 +97,15 @@ class Assembly(InScratchFolder):
             self.write(stale, "")
         self.assemble()
         self.assertEqual(self.files(), [".nojekyll", "chapters/02/chapter.html", "docs/index.html",
-                                        "index.html", "raft-book.epub", "raft-book.pdf"])
+                                        "index.html", "raft-book-companion.epub",
+                                        "raft-book-companion.pdf", "raft-book.epub",
+                                        "raft-book.pdf"])
 
     def test_only_the_front_page_links_to_the_downloads(self):
         self.assemble()
         self.assertIn('<a href="../raft-book.pdf" download>PDF</a>&nbsp;(1.2&nbsp;MB)',
+                      self.read("site/docs/index.html"))
+        self.assertIn('<a href="../raft-book-companion.pdf" download>PDF</a>&nbsp;(0.1&nbsp;MB)',
                       self.read("site/docs/index.html"))
         self.assertNotIn("raft-book", self.read("site/chapters/02/chapter.html"))
 
@@ -185,10 +191,10 @@ class Printing(InScratchFolder):
     def test_the_pdf_is_printed_again_only_after_a_change(self):
         self.print_with(self.SUCCEED)
         self.write("single/page.html", "")
-        for style, total_runs in (("old", 2), ("old", 2), ("new", 3)):
+        for style, total_runs in (("old", 3), ("old", 3), ("new", 5)):  # with drafts
             self.write("single/print.css", style)
             with mock.patch.dict(os.environ, PATH=str(self.root)):
-                print_if_changed(self.root / "single", "page.html", self.root / "book.pdf")
+                print_if_changed(self.root / "single", {"page.html": self.root / "book.pdf"})
             self.assertEqual(len(self.read("calls").splitlines()), total_runs)
 
     def test_another_failure_is_reported_and_keeps_the_sandbox_and_the_old_file(self):
@@ -198,6 +204,44 @@ class Printing(InScratchFolder):
                 self.print_with(script)
             self.assertNotIn("--no-sandbox", self.read("calls"))
             self.assertEqual(self.read("book.pdf"), "old")
+
+
+class PageNumbers(InScratchFolder):
+    # The page tree as Chromium writes it. Object 9 is page 1, object 4 is 2, and object 6 is 3.
+    TREE = ("20 0 obj\n<</Type /Pages\n/Count 2\n/Kids [9 0 R 4 0 R]\n/Parent 21 0 R>>\nendobj\n"
+            "21 0 obj\n<</Type /Pages\n/Count 3\n/Kids [20 0 R 6 0 R]>>\nendobj\n"
+            "22 0 obj\n<</Type /Catalog\n/Pages 21 0 R>>\nendobj\n")
+
+    def print_volumes(self, objects, cited="companion#top"):
+        """Both volumes have the ID "top". Each run of Chromium puts it on the next of `objects`."""
+        pages = iter(objects)
+
+        def fake_print(page, pdf, is_root):
+            pdf.write_text(f"{self.TREE}/top [{next(pages)} 0 R /XYZ 0 0 0]\n"
+                           + page.read_text(encoding="utf-8"), encoding="utf-8")
+
+        volumes = {self.write(f"{name}.html", f'<a href="#top" data-place="{name}#top"></a>'
+                              f'<span class="page-number" data-of="{place}"></span>'):
+                   self.write(f"{name}.pdf", "old")
+                   for name, place in (("book", cited), ("companion", "book#top"))}
+        with mock.patch("print_pdf.print_pdf", fake_print):
+            print_volumes(volumes)
+
+    def test_each_volume_cites_the_page_in_the_other(self):
+        self.print_volumes([4, 6] * 2)
+        self.assertIn('"companion#top">3</span>', self.read("book.pdf"))
+        self.assertIn('"book#top">2</span>', self.read("companion.pdf"))
+
+    def test_a_place_that_moves_after_the_draft_is_cited_on_its_final_page(self):
+        self.print_volumes([4, 6, 4, 9, 4, 9])
+        self.assertIn('"companion#top">1</span>', self.read("book.pdf"))
+
+    def test_a_missing_or_unsettled_place_is_an_error_and_keeps_the_old_files(self):
+        for reason, objects, cited in (("page for companion#gone", [4, 6], "companion#gone"),
+                                       ("keep moving", [4, 6, 4, 9] * 2, "companion#top")):
+            with self.assertRaisesRegex(ValueError, reason):
+                self.print_volumes(objects, cited)
+            self.assertEqual([self.read("book.pdf"), self.read("companion.pdf")], ["old", "old"])
 
 
 if __name__ == "__main__":

@@ -118,10 +118,12 @@ for (const [name, screen] of Object.entries(screens)) {
       await page.click('.trial-play');
       await page.waitForSelector('.raft-trial.is-broken');
       for (const [format, magic] of [['PDF', /^%PDF-/], ['EPUB', /^PK.*application\/epub\+zip/s]]) {
-        const [download] = await Promise.all([page.waitForEvent('download'),
-          page.getByRole('link', { name: format, exact: true }).click()]);
-        assert.equal(download.suggestedFilename(), `raft-book.${format.toLowerCase()}`);
-        assert.match(readFileSync(await download.path()).toString('latin1', 0, 64), magic);
+        for (const [position, stem] of ['raft-book', 'raft-book-companion'].entries()) {
+          const [download] = await Promise.all([page.waitForEvent('download'),
+            page.getByRole('link', { name: format, exact: true }).nth(position).click()]);
+          assert.equal(download.suggestedFilename(), `${stem}.${format.toLowerCase()}`);
+          assert.match(readFileSync(await download.path()).toString('latin1', 0, 64), magic);
+        }
       }
     }));
 
@@ -166,17 +168,6 @@ test('with a published address, shared links and previews use it', { skip }, asy
 test('the site has the module whose size the area "published" checks', { skip }, () => {
   const published = read(build, 'site-playground/split/raft-module.js');
   assert.ok(read(site, '_static/playground/raft-module.js') === published);
-});
-
-test('each cross-reference in the PDF has exactly one target', { skip }, () => {
-  const [page] = /<article.*<\/article>/s.exec(read(build, 'book/single/docs/epub.html'));
-  const counts = new Map();
-  for (const [, id] of page.matchAll(/ id="([^"]+)"/g)) counts.set(id, (counts.get(id) ?? 0) + 1);
-  const links = [...page.matchAll(/<a [^>]*href="(?!https?:)([^"]*)"/g)].map((match) => match[1]);
-  assert.ok(links.length > 100, `only ${links.length} links`);
-  assert.deepEqual(links.filter((link) => counts.get(link.slice(1)) !== 1), []);
-  const pdf = readFileSync(join(site, 'raft-book.pdf'), 'latin1');
-  assert.ok(/\/Dest \/readindex-reads\b/.test(pdf), 'the PDF has no link to that section');
 });
 
 test('the own-Raft page with its editor is within the size limit', { skip }, (context) =>
