@@ -182,7 +182,7 @@ void ReplicaCore::Impl::attempt(RequestId id) {
   if (entry.origin && !(leads() && term() == entry.origin->term)) {
     return pending_.retry(id, "no leader");
   }
-  if (!leads() && coordination::was_removed(slot(), {self()}, committed_configuration())) {
+  if (!leads() && is_removed(self())) {
     return pending_.finish(id, rejection("this replica was removed from the cluster"));
   }
   if (!knows_leader()) return pending_.retry(id, "no leader");
@@ -271,14 +271,30 @@ void ReplicaCore::Impl::settle_change() {
   }
 }
 
+bool ReplicaCore::Impl::is_removed(ReplicaId id) const {
+  return coordination::was_removed(slot_of(id), {id}, committed_configuration());
+}
+
+// A removed replica is dialed only while it shows signs of life, so that it learns of its removal.
+ServerSet ReplicaCore::Impl::slots_to_dial() const {
+  ServerSet slots = node().peers;
+  if (now_ < dial_removed_until_) return slots;
+  for (const ServerId peer : node().peers) {
+    const ReplicaId id = node().roster().holder(peer).value;
+    if (is_removed(id) && !reachable_.contains(id)) slots = slots.without(peer);
+  }
+  return slots;
+}
+
 void ReplicaCore::Impl::update_peers() {
   const Roster& roster = node().roster();
-  if (peer_inputs_.roster == roster && peer_inputs_.slots == node().peers &&
+  const ServerSet slots = slots_to_dial();
+  if (peer_inputs_.roster == roster && peer_inputs_.slots == slots &&
       peer_inputs_.introduced == introduced_) {
     return;
   }
-  peer_inputs_ = {roster, node().peers, introduced_};
-  Members peers = to_members(roster, node().peers);
+  peer_inputs_ = {roster, slots, introduced_};
+  Members peers = to_members(roster, slots);
   // A leader appends a configuration only after the previous one has committed.
   const bool has_previous = node().configurations.size() > 1;
   const Roster& committed = (has_previous ? node().before() : node().members()).roster;
@@ -358,6 +374,9 @@ void ReplicaCore::completed(const storage::DiskCompletion& completion) {
 
 void ReplicaCore::introduce(ReplicaId peer, std::string address) {
   if (slot_of(peer) == slot_of(impl_->self())) return;
+  if (impl_->is_removed(peer)) {
+    impl_->dial_removed_until_ = impl_->now_ + impl_->timing().election_timeout_max;
+  }
   Impl::Introductions& known = impl_->introduced_;
   const auto found = std::ranges::find(known, peer, &Impl::Introductions::value_type::first);
   if (found != known.end()) {

@@ -90,6 +90,8 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
   ReplicaId self() const { return settings_.log.owner.member; }
   const Configuration& committed_configuration() const;
   ReplicaId leader() const;
+  bool is_removed(ReplicaId id) const;
+  ServerSet slots_to_dial() const;
 
   RequestId accept(Request request, std::optional<PendingRequests::Origin> origin);
   bool receive_raft(ReplicaId sender, std::string_view datagram);
@@ -132,6 +134,7 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
   std::set<ReplicaId> reachable_ = {self()};
   // Oldest first. Two can share a slot, because a replica runs before its addition commits.
   Introductions introduced_;
+  std::uint64_t dial_removed_until_ = 0;  // a tick
   struct PeerInputs {
     Roster roster;
     ServerSet slots;

@@ -314,6 +314,28 @@ TEST(ReplicaCore, removes_the_leader) {
   }
 }
 
+TEST(ReplicaCore, dials_a_removed_replica_only_while_it_is_running) {
+  Cluster cluster;
+  const ReplicaId leader = cluster.leader();
+  const ReplicaId removed = leader % 3 + 1;
+  const auto dialers = [&] {
+    return std::ranges::count_if(
+        cluster.processes, [&](const auto& one) { return one.second.peers.contains(removed); });
+  };
+  cluster.crash(removed);
+  cluster.run(25);
+  EXPECT_EQ(dialers(), 2);
+  ASSERT_TRUE(cluster.call(leader, remove(removed)));
+  cluster.run(25);
+  EXPECT_EQ(dialers(), 0);
+
+  cluster.start(removed);
+  EXPECT_THAT(rejection(cluster.call(removed, command("x"))), HasSubstr("was removed"));
+  cluster.crash(removed);
+  cluster.run(25);
+  EXPECT_EQ(dialers(), 0);
+}
+
 TEST(ReplicaCore, hands_over_the_leadership_before_it_removes_the_leader) {
   for (const ReplicaId offset : {0U, 1U}) {
     Cluster cluster;
