@@ -121,7 +121,7 @@ TEST(AnHttpListener, TellsWhoeverAnswersThatTheClientHasLeft) {
   std::promise<void> left;
   const auto heard = listener([&](const HttpRequest&, const std::shared_ptr<HttpAnswer>& answer) {
     answer->when_left([&left, answer] { left.set_value(); });
-    answer->leave_on_end_of_input({});
+    answer->leave_on_end_of_input();
     answer->tell("first\n", [](bool) {});
   });
   HttpClient client(heard->port());

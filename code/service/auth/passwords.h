@@ -13,6 +13,7 @@
 #include <optional>
 #include <string>
 #include <thread>
+#include <utility>
 
 #include "service/base/tasks.h"
 
@@ -43,6 +44,8 @@ class PasswordThread {
   unsigned cost() const { return cost_; }
   /// Queues the job. Returns false, without calling it, if the queue is full.
   [[nodiscard]] bool add(Job job);
+  /// The same for work that is never abandoned.
+  [[nodiscard]] bool add(Task task) { return add(Job{[] { return false; }, std::move(task), {}}); }
 
  private:
   void work();

@@ -120,7 +120,7 @@ class HttpConnections::Connection final : public HttpAnswer,
       state_ == State::closed ? report_leaving() : check_end_of_input();
     });
   }
-  void leave_on_end_of_input(std::chrono::milliseconds grace) override {
+  void leave_on_late_end_of_input(std::chrono::milliseconds grace) override {
     post([this, grace] {
       exchange_.leaves_from = std::chrono::steady_clock::now() + grace;
       check_end_of_input();

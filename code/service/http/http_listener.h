@@ -62,8 +62,9 @@ class HttpAnswer {
   /// A client that has closed its connection looks the same as one that has only finished sending,
   /// so by default both are answered. After this call both count as having left, although a
   /// response is still sent. For requests that can wait without a limit.
-  /// An end of input within the given grace period is taken for a half-close, and is answered.
-  virtual void leave_on_end_of_input(std::chrono::milliseconds /*grace*/) {}
+  virtual void leave_on_end_of_input() { leave_on_late_end_of_input({}); }
+  /// The same, but an end of input within the grace period counts as a half-close.
+  virtual void leave_on_late_end_of_input(std::chrono::milliseconds /*grace*/) {}
   /// Sets the Allow header, which a response with status 405 needs. Call it before give().
   virtual void allow_methods(std::string /*methods*/) {}
 };

@@ -183,8 +183,8 @@ class JsonGateway::Call final : public grpc::ClientBidiReactor<ProtoMessage, grp
       self->left_ = true;
       self->context_.TryCancel();
     });
-    if (waits_without_limit(method_)) answer_->leave_on_end_of_input({});
-    if (method_.name() == "Authenticate") answer_->leave_on_end_of_input(half_close_grace);
+    if (waits_without_limit(method_)) answer_->leave_on_end_of_input();
+    if (method_.name() == "Authenticate") answer_->leave_on_late_end_of_input(half_close_grace);
     const std::string name = fmt::format("/{}/{}", method_.service()->full_name(), method_.name());
     grpc::TemplatedGenericStub<ProtoMessage, grpc::ByteBuffer>(shared_.channel)
         .PrepareBidiStreamingCall(&context_, name, {}, this);

@@ -15,6 +15,7 @@
 #include <limits>
 #include <memory>
 #include <mutex>
+#include <thread>
 #include <utility>
 
 #include "service/base/log_line.h"
@@ -203,6 +204,19 @@ void Acceptor::for_each_connection(const std::function<void(int file)>& use) con
     }
     ::close(copy);
   }
+}
+
+void Acceptor::drain(std::chrono::milliseconds grace) {
+  end();
+  const auto deadline = std::chrono::steady_clock::now() + grace;
+  for (bool any = true; std::exchange(any, false) && std::chrono::steady_clock::now() < deadline;) {
+    for_each_connection([&](int file) {
+      ::shutdown(file, SHUT_RD);
+      any = true;
+    });
+    if (any) std::this_thread::sleep_for(std::chrono::milliseconds(5));
+  }
+  disconnect_all();
 }
 
 // epoll reports a socket as readable only once it has this many bytes. The kernel lowers the mark

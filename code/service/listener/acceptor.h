@@ -52,6 +52,9 @@ class Acceptor {
   std::expected<void, std::string> listen(const std::string& address, const Handler& handler = {});
   void begin();
   void end();
+  /// Calls end(), and ends the input of each connection, whoever owns it now. Blocks until their
+  /// owners have closed them, and after `grace` shuts down the rest.
+  void drain(std::chrono::milliseconds grace);
   /// Keeps each connection from becoming readable, whichever thread owns it now, unless the client
   /// closes it or fills its receive buffer. O(open files).
   void pause_input();
