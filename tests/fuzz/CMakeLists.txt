@@ -16,7 +16,7 @@ endfunction()
 fuzz(raft::simulation parser gate recovery snapshot datagram trace history)
 # What the service reads. Without its packages there is no service, and nothing to try.
 if(TARGET raft-input)
-  fuzz(raft-input http identity members names options peer)
+  fuzz(raft-input http http2 identity members names options peer)
   if(JOSE AND JANSSON)
     fuzz(raft-input token)
   endif()

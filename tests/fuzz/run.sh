@@ -29,7 +29,7 @@ quietly() {
 
 mkdir -p "$build/findings"
 rm -f "$build/found"
-for target in parser gate recovery snapshot datagram trace history http identity members names options token request peer; do
+for target in parser gate recovery snapshot datagram trace history http http2 identity members names options token request peer; do
   mkdir -p "$build/corpus-$target"
 done
 (cd "$source" && quietly "$build/configure.log" cmake --preset asan)
@@ -93,6 +93,7 @@ fuzz() {
   fuzz datagram 2048 -malloc_limit_mb=1
   fuzz trace 8192
   fuzz peer 2048 -malloc_limit_mb=1
+  fuzz http2 1024
 } &
 fuzz history 2048
 fuzz request 1024

@@ -28,13 +28,13 @@ def status_in(block: bytes) -> int:
 class Http2Client:
     """Takes over a connected socket."""
 
-    def __init__(self, connection: socket.socket) -> None:
+    def __init__(self, connection: socket.socket, settings: bytes = b"") -> None:
         self.connection = connection
         self.buffer = b""
         self.stream = -1
         self.last_accepted: int | None = None  # from the latest GOAWAY
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        connection.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(SETTINGS, 0, 0))
+        connection.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(SETTINGS, 0, 0, settings))
 
     def read(self, size: int) -> bytes:
         """Raises ConnectionError if the server closes the connection first."""
@@ -60,12 +60,15 @@ class Http2Client:
                 pass  # the server's last frames can still be read
         return kind, flags, stream, payload
 
-    def send(self, method: str, path: str, headers: dict[str, str], body: bytes = b"") -> None:
+    def send(self, method: str, path: str, headers: dict[str, str], body: bytes = b"",
+             agent: str = "") -> None:
         """Starts a request on a new stream."""
         self.stream += 2
         fields = {":method": method, ":scheme": "http", ":authority": "localhost", ":path": path}
         block = b"".join(bytes([0, len(name), *name.encode(), len(value), *value.encode()])
                          for name, value in (fields | headers).items())
+        if agent:
+            block += bytes([0x0f, 0x2b, len(agent), *agent.encode()])
         frames = frame(HEADERS, END_HEADERS | (0 if body else ENDS), self.stream, block)
         self.connection.sendall(frames + (frame(DATA, ENDS, self.stream, body) if body else b""))
 

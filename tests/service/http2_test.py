@@ -5,17 +5,20 @@
 """
 
 import json
+import os
 import shutil
 import subprocess
 import sys
 import unittest
+from pathlib import Path
 
 from cluster import PATIENCE, b64, free_ports
-from http2_client import Http2Client
-from light_client import ENDS, PING, SETTINGS, field, frame
+from http2_client import GRPC, Http2Client
+from light_client import ENDS, PING, SETTINGS, field, frame, said
 from single_member import SingleMember
 
 JSON = {"content-type": "application/json"}
+NO_PUSH = b"\0\2\0\0\0\0"  # a setting
 PUT = json.dumps({"key": b64("key")})
 REQUESTS = (("GET", "/readyz", {}, b""), ("HEAD", "/health", {}, b""),
             ("POST", "/v3/kv/put", JSON, PUT.encode()),
@@ -25,9 +28,9 @@ REQUESTS = (("GET", "/readyz", {}, b""), ("HEAD", "/health", {}, b""),
 class WithoutTls(SingleMember):
     """Clients that use HTTP/2 with prior knowledge. The subclass negotiates it."""
 
-    def client(self, port: int | None = None) -> Http2Client:
-        """A new connection, by default to the client port."""
-        return Http2Client(self.connect(self.context(["h2"]) if self.tls else None, port=port))
+    def client(self, settings: bytes = b"") -> Http2Client:
+        """A new connection to the client port."""
+        return Http2Client(self.connect(self.context(["h2"]) if self.tls else None), settings)
 
     def assert_serves_grpc(self, client: Http2Client) -> None:
         """A read gets a response."""
@@ -56,6 +59,31 @@ class WithoutTls(SingleMember):
         while pinging.next_frame()[0] != PING:
             pass
         self.assert_serves_grpc(pinging)
+
+    def test_a_client_may_mix_both_kinds_of_request_on_one_connection(self) -> None:
+        self.start()
+        client = self.client()
+        for request in REQUESTS:
+            self.assert_serves_grpc(client)
+            response = client.request(*request)
+            self.assertIn(response and response.status, (400, 415), request)
+        self.assert_serves_grpc(client)
+
+    def test_a_proxy_is_not_taken_for_the_grpc_library_behind_it(self) -> None:
+        self.start()
+        proxy = self.client(NO_PUSH)
+        call = said(field(1, b"key"))
+        proxy.send("POST", "/etcdserverpb.KV/Range", GRPC, call, agent="grpc-go/1.59.0")
+        self.assertTrue(proxy.receive().body)
+        self.assertIn(proxy.request(*REQUESTS[0]).status, (400, 415))
+
+    def test_a_request_after_a_ping_is_checked(self) -> None:
+        self.start()
+        client = self.client()
+        client.connection.sendall(frame(PING, 0, 0, b"12345678"))
+        while client.next_frame()[0] != PING:
+            pass
+        self.assertIn(client.request(*REQUESTS[0]).status, (400, 415))
 
     @unittest.skipUnless(shutil.which("curl"), "curl is not installed")
     def test_curl_sees_no_success_on_any_port(self) -> None:
@@ -91,14 +119,32 @@ class WithTls(WithoutTls):
 
     tls = True
 
-    def test_a_proxy_may_mix_both_kinds_of_request_on_one_connection(self) -> None:
+
+class Relays(SingleMember):
+    """Without TLS, gRPC's own libraries are spared the relay, which costs throughput."""
+
+    def relays(self) -> int:
+        """The number of the member's sockets that have the name of a relay."""
+        folder = Path(f"/proc/{self.member.process.pid}")
+        named = {f"socket:[{line.split()[6]}]" for line
+                 in (folder / "net/unix").read_text(encoding="latin-1").splitlines()
+                 if "@raftd-" in line}
+        return sum(os.path.basename(os.path.realpath(file)) in named
+                   for file in (folder / "fd").iterdir())
+
+    @unittest.skipUnless(shutil.which("etcdctl"), "etcdctl is not installed")
+    def test_only_other_clients_get_one(self) -> None:
         self.start()
-        client = self.client()
-        for request in REQUESTS:
-            self.assert_serves_grpc(client)
-            response = client.request(*request)
-            self.assertIn(response and response.status, (400, 415), request)
-        self.assert_serves_grpc(client)
+        self.put(self.channel(), b"key")
+        with subprocess.Popen(["etcdctl", "--endpoints", self.member.client_url, "watch", "key",
+                               "--rev", "1"], stdout=subprocess.PIPE) as watcher:
+            try:
+                self.assertEqual(watcher.stdout.readline(), b"PUT\n")
+                self.assertEqual(self.relays(), 0)
+            finally:
+                watcher.kill()
+        Http2Client(self.connect()).call("KV/Range", field(1, b"key"))
+        self.assertEqual(self.relays(), 1)
 
 
 if __name__ == "__main__":

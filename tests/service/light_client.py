@@ -20,7 +20,8 @@ def headers_for(path):
     def text(value):
         return bytes([len(value)]) + value.encode()
     return (b"\x83\x86\x04" + text(path) + b"\x01" + text("localhost") + b"\x0f\x10" +
-            text("application/grpc") + b"\x00" + text("te") + text("trailers"))
+            text("application/grpc") + b"\x00" + text("te") + text("trailers") +
+            b"\x0f\x2b" + text("grpc-light/1"))  # the user agent of a client that needs no relay
 
 
 def field(number, value):

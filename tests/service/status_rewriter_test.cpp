@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -82,6 +83,24 @@ TEST(ARequestScanner, TrustsNoRequestAfterAMalformedOrOversizedBlock) {
        {grpc.substr(0, 20), "\xff\x7f"s, std::string(9, '\xff'), std::string(70'000, '\x82')}) {
     EXPECT_EQ(scan(headers(1, bad) + headers(3, grpc)), (Requests{{1, false}, {3, false}}));
   }
+}
+
+TEST(ARequestScanner, RecognizesTheUserAgentOfAGrpcLibrary) {
+  const std::string coded_grpc_go = "\x9a\xca\xc8\xb4\xc7";
+  for (const std::string& agent : {literal("grpc-go/1.59.0"), literal(coded_grpc_go, true)}) {
+    EXPECT_EQ(scan(headers(1, '\x7a' + agent)), (Requests{{1, false, true}}));
+    EXPECT_EQ(scan(headers(1, '\x76' + agent)), (Requests{{1, false, false}}));  // "server"
+  }
+  EXPECT_EQ(scan(headers(1, '\x7a' + literal("curl/8.14.1"))), (Requests{{1, false, false}}));
+}
+
+TEST(ClientSettings, TellGrpcLibrariesFromProxies) {
+  const std::string no_push = "\0\2\0\0\0\0"s;
+  const std::string window = "\0\4\0\1\0\0"s;
+  EXPECT_EQ(are_settings_of_grpc_library(""), std::nullopt);
+  EXPECT_EQ(are_settings_of_grpc_library(window), std::nullopt);
+  EXPECT_EQ(are_settings_of_grpc_library(no_push + window), false);
+  EXPECT_EQ(are_settings_of_grpc_library(no_push + "\xfe\x03\0\0\0\1"s), true);
 }
 
 TEST(AStatusRewriter, ChangesOnlyTheStatusOfRequestsThatAreNotGrpc) {

@@ -1,5 +1,7 @@
 #include "service/http2/first_request.h"
 
+#include <grpcpp/grpcpp.h>
+
 #include <algorithm>
 #include <array>
 #include <boost/asio/steady_timer.hpp>
@@ -24,7 +26,7 @@ class FirstRequest : public std::enable_shared_from_this<FirstRequest> {
  public:
   using Socket = boost::asio::ip::tcp::socket;
 
-  FirstRequest(Socket socket, std::uint32_t max_streams, GrpcHandler handler)
+  FirstRequest(Socket socket, std::uint32_t max_streams, Http2Handler handler)
       : socket_(std::move(socket)),
         timer_(socket_.get_executor()),
         max_streams_(std::min(max_streams, std::uint32_t{std::numeric_limits<int>::max()})),
@@ -40,12 +42,12 @@ class FirstRequest : public std::enable_shared_from_this<FirstRequest> {
 
  private:
   using FrameType = http2::FrameType;
-  enum class Verdict : std::uint8_t { none, for_grpc, rejected };
 
   // Until gRPC has the connection, the client's own SETTINGS frame is not acknowledged.
   static constexpr std::chrono::seconds request_timeout{5};
-  // For the client to acknowledge the SETTINGS frame, or to read the rejection.
-  static constexpr std::chrono::seconds reply_timeout{1};
+  static constexpr std::chrono::seconds ack_timeout{1};
+  // Newer versions of gRPC close a connection after an acknowledgment that they do not expect.
+  static constexpr bool must_wait_for_ack = GRPC_CPP_VERSION_MINOR > 51;
   // More than the initial flow control window and the headers of a request.
   static constexpr std::size_t max_bytes = std::size_t{80} << 10;
 
@@ -57,8 +59,8 @@ class FirstRequest : public std::enable_shared_from_this<FirstRequest> {
     inspect({buffer.data(), size});
     if (received_.size() >= max_bytes) return finish();
     // The detection of reset floods (listener/cancellations.h) needs to see resets as they arrive.
-    if (verdict_ == Verdict::for_grpc && (!awaits_ack_ || has_resets_)) return finish();
-    if (verdict_ == Verdict::none) send_settings();
+    if (decided_ && (!must_wait_for_ack || !awaits_ack_ || has_resets_)) return finish();
+    if (!decided_ && has_settings_) send_settings();
     socket_.async_wait(Socket::wait_read, [self = shared_from_this()](boost::system::error_code) {
       if (!self->finished_) self->read();
     });
@@ -66,16 +68,11 @@ class FirstRequest : public std::enable_shared_from_this<FirstRequest> {
 
   void inspect(std::string_view bytes) {
     received_ += bytes;
-    if (verdict_ == Verdict::rejected) return;
-    const auto requests = requests_.scan(bytes);
-    if (verdict_ == Verdict::none && !requests.empty()) {
-      if (!requests.front().is_grpc) return reject(requests.front().stream);
-      decide(Verdict::for_grpc);
-    }
     frames_.read(bytes, [&](const http2::FrameHeader& frame, std::size_t, std::string_view part) {
       has_frames_ = true;
       has_resets_ = has_resets_ || frame.type == FrameType::rst_stream;
-      if (verdict_ == Verdict::none && !can_wait(frame.type)) decide(Verdict::for_grpc);
+      if (!has_settings_) return add_settings(frame, part);
+      needs_grpc_ = needs_grpc_ || !can_wait(frame.type);
       const bool is_ack =
           frame.type == FrameType::settings && frame.has(http2::ack_flag) && frame.length == 0;
       if (!is_ack || !std::exchange(awaits_ack_, false)) return;
@@ -83,6 +80,17 @@ class FirstRequest : public std::enable_shared_from_this<FirstRequest> {
       received_.erase(received_.size() - rest - http2::frame_header_bytes,
                       http2::frame_header_bytes);
     });
+    const auto requests = requests_.scan(bytes);
+    if (!requests.empty()) decide(requests.front().is_grpc && requests.front().has_grpc_agent);
+    if (needs_grpc_) decide(false);
+  }
+
+  void add_settings(const http2::FrameHeader& frame, std::string_view part) {
+    if (frame.type != FrameType::settings) return decide(false);
+    settings_ += part;
+    has_settings_ = settings_.size() == frame.length;
+    if (!has_settings_) return;
+    if (const auto known = http2::are_settings_of_grpc_library(settings_)) decide(*known);
   }
 
   // Any other frame is a ping, which needs a prompt reply, or an error for gRPC to report.
@@ -92,38 +100,22 @@ class FirstRequest : public std::enable_shared_from_this<FirstRequest> {
            type == FrameType::continuation;
   }
 
-  void decide(Verdict verdict) {
-    verdict_ = verdict;
-    finish_after(reply_timeout);
-  }
-
-  // The socket stays open for a moment, because closing it with unread input would reset it.
-  void reject(std::uint32_t stream) {
-    decide(Verdict::rejected);
-    send_settings();
-    // In HPACK, these are ":status: 415" and "content-type: text/plain".
-    constexpr std::string_view headers = "\010\003415\017\020\012text/plain";
-    constexpr std::string_view body = "HTTP/2 serves only gRPC on this port. Use HTTP/1.1\n";
-    constexpr std::uint32_t no_error = 0;
-    send(http2::encode_frame(FrameType::settings, http2::ack_flag, 0) +
-         http2::encode_frame(FrameType::headers, http2::end_headers_flag, stream, headers) +
-         http2::encode_frame(FrameType::data, http2::end_stream_flag, stream, body) +
-         http2::encode_frame(FrameType::goaway, 0, 0,
-                             http2::big_endian(stream) + http2::big_endian(no_error)));
+  // The first decision counts.
+  void decide(bool is_grpc_library) {
+    if (std::exchange(decided_, true)) return;
+    is_grpc_library_ = is_grpc_library;
+    finish_after(ack_timeout);
   }
 
   void send_settings() {
     if (std::exchange(sent_settings_, true)) return;
     awaits_ack_ = true;
     const std::string max_concurrent_streams{0, 3};
-    send(http2::encode_frame(FrameType::settings, 0, 0,
-                             max_concurrent_streams + http2::big_endian(max_streams_)));
-  }
-
-  // A new socket has room for these few bytes. After an error, the next read fails too.
-  void send(const std::string& bytes) {
+    const std::string frame = http2::encode_frame(
+        FrameType::settings, 0, 0, max_concurrent_streams + http2::big_endian(max_streams_));
+    // A new socket has room for these few bytes. After an error, the next read fails too.
     boost::system::error_code ignored;
-    socket_.write_some(boost::asio::buffer(bytes), ignored);
+    socket_.write_some(boost::asio::buffer(frame), ignored);
   }
 
   void finish_after(std::chrono::seconds timeout) {
@@ -138,18 +130,21 @@ class FirstRequest : public std::enable_shared_from_this<FirstRequest> {
     timer_.cancel();
     boost::system::error_code ignored;
     std::ignore = socket_.cancel(ignored);
-    if (verdict_ == Verdict::rejected || !has_frames_) return;
-    handler_(std::move(socket_), std::move(received_));
+    if (has_frames_) handler_(std::move(socket_), std::move(received_), is_grpc_library_);
   }
 
   Socket socket_;
   boost::asio::steady_timer timer_;
   std::uint32_t max_streams_;
-  GrpcHandler handler_;
+  Http2Handler handler_;
   std::string received_;
   http2::RequestScanner requests_;
   http2::FrameReader frames_{http2::preface_bytes};
-  Verdict verdict_ = Verdict::none;
+  std::string settings_;  // the payload of the client's first frame
+  bool has_settings_ = false;
+  bool decided_ = false;
+  bool is_grpc_library_ = false;
+  bool needs_grpc_ = false;  // to reply to a frame
   bool has_frames_ = false;
   bool has_resets_ = false;
   bool sent_settings_ = false;
@@ -160,7 +155,7 @@ class FirstRequest : public std::enable_shared_from_this<FirstRequest> {
 }  // namespace
 
 void check_first_request(boost::asio::ip::tcp::socket socket, std::uint32_t max_streams,
-                         GrpcHandler handler) {
+                         Http2Handler handler) {
   std::make_shared<FirstRequest>(std::move(socket), max_streams, std::move(handler))->start();
 }
 

@@ -18,13 +18,11 @@ enum class FrameType : std::uint8_t {
   priority = 2,
   rst_stream = 3,
   settings = 4,
-  goaway = 7,
   window_update = 8,
   continuation = 9,
 };
 
 inline constexpr std::uint8_t ack_flag = 0x01;
-inline constexpr std::uint8_t end_stream_flag = 0x01;
 inline constexpr std::uint8_t end_headers_flag = 0x04;
 inline constexpr std::uint8_t padded_flag = 0x08;
 inline constexpr std::uint8_t priority_flag = 0x20;

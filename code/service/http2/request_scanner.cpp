@@ -8,12 +8,15 @@ namespace {
 
 // RFC 7541, appendix A.
 constexpr std::size_t content_type_index = 31;
+constexpr std::size_t user_agent_index = 58;
 constexpr std::size_t first_dynamic_index = 62;
 
 // The two texts of interest in HPACK's Huffman code, so that nothing needs decoding. The second
 // ends at a byte boundary, and is therefore also a prefix of "application/grpc+proto".
 constexpr std::string_view coded_content_type = "\x21\xea\x49\x6a\x4a\xc9\xf5\x59\x7f";
 constexpr std::string_view coded_grpc = "\x1d\x75\xd0\x62\x0d\x26\x3d\x4c\x4d\x65\x64";
+// "grpc" and the first bit of "-".
+constexpr std::string_view coded_grpc_agent = "\x9a\xca\xc8";
 
 struct Literal {
   bool huffman = false;
@@ -50,15 +53,33 @@ std::optional<Literal> take_literal(std::string_view& block) {
 
 }  // namespace
 
+// RFC 9113, section 6.5.1. Other clients that use the same two settings as Go's library are rare,
+// because nearly all of them also disable server push.
+std::optional<bool> are_settings_of_grpc_library(std::string_view payload) {
+  using std::string_view_literals::operator""sv;
+  constexpr std::size_t setting_bytes = 6;
+  constexpr std::string_view initial_window_size = "\0\4"sv;
+  constexpr std::string_view max_header_list_size = "\0\6"sv;
+  constexpr std::string_view grpc_true_binary_metadata = "\xfe\x03";
+  std::optional<bool> known;
+  for (; payload.size() >= setting_bytes; payload.remove_prefix(setting_bytes)) {
+    const std::string_view name = payload.substr(0, 2);
+    if (name == grpc_true_binary_metadata) return true;
+    if (name != initial_window_size && name != max_header_list_size) known = false;
+  }
+  return known;
+}
+
 std::vector<RequestScanner::Request> RequestScanner::scan(std::string_view bytes) {
   std::vector<Request> requests;
   frames_.read(bytes, [&](const FrameHeader& frame, std::size_t offset, std::string_view part) {
     if (frame.type != FrameType::headers && frame.type != FrameType::continuation) return;
     add_fragment(frame, offset, part);
     if (!frame.has(end_headers_flag) || offset + part.size() < frame.length) return;
-    const bool is_grpc = decode_block();
-    // Otherwise these are trailers.
-    if (frame.stream > last_stream_) requests.push_back({last_stream_ = frame.stream, is_grpc});
+    const Request request = decode_block(frame.stream);
+    if (frame.stream <= last_stream_) return;  // trailers
+    last_stream_ = frame.stream;
+    requests.push_back(request);
   });
   return requests;
 }
@@ -79,16 +100,16 @@ void RequestScanner::add_fragment(const FrameHeader& frame, std::size_t offset,
   if (first < end) block_ += part.substr(first - offset, end - first);
 }
 
-// Returns whether the block has gRPC's content type.
-bool RequestScanner::decode_block() {
+RequestScanner::Request RequestScanner::decode_block(std::uint32_t stream) {
   const std::string whole = std::exchange(block_, {});
-  bool is_grpc = false;
+  Request request{stream};
   for (std::string_view block = whole; !block.empty() && !failed_;) {
     const auto field = take_field(block);
     failed_ = !field;
-    is_grpc = is_grpc || (field && field->is_grpc);
+    if (field && field->is_grpc) request.is_grpc = true;
+    if (field && field->is_grpc_agent) request.has_grpc_agent = true;
   }
-  return is_grpc && !failed_;
+  return failed_ ? Request{stream} : request;
 }
 
 // RFC 7541, section 6.
@@ -114,6 +135,8 @@ std::optional<RequestScanner::Field> RequestScanner::take_field(std::string_view
   if (!value) return std::nullopt;
   field->is_grpc = field->is_content_type &&
                    value->bytes.starts_with(value->huffman ? coded_grpc : "application/grpc");
+  field->is_grpc_agent = name_index == user_agent_index &&
+                         value->bytes.starts_with(value->huffman ? coded_grpc_agent : "grpc");
   if (enters_table) {
     (content_types_ <<= 1)[0] = field->is_content_type;
     (grpc_content_types_ <<= 1)[0] = field->is_grpc;

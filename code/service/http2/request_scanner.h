@@ -17,12 +17,19 @@
 
 namespace raft::service::http2 {
 
+/// Whether the payload of a client's first SETTINGS frame comes from one of gRPC's libraries for C
+/// or Go. Returns nothing if that depends on its first request. A proxy forwards the headers of
+/// such a library, but sends settings of its own.
+std::optional<bool> are_settings_of_grpc_library(std::string_view payload);
+
 /// Reads the client's side of one connection. Performs no I/O, and buffers one header block.
 class RequestScanner {
  public:
   struct Request {
     std::uint32_t stream = 0;
     bool is_grpc = false;
+    /// Its user agent starts with "grpc". This is reliable only for a connection's first request.
+    bool has_grpc_agent = false;
 
     friend bool operator==(const Request&, const Request&) = default;
   };
@@ -36,6 +43,7 @@ class RequestScanner {
   struct Field {
     bool is_content_type = false;
     bool is_grpc = false;
+    bool is_grpc_agent = false;
   };
 
   static constexpr std::size_t max_block_bytes = std::size_t{64} << 10;
@@ -43,7 +51,7 @@ class RequestScanner {
   static constexpr std::size_t max_table_entries = 128;
 
   void add_fragment(const FrameHeader& frame, std::size_t offset, std::string_view part);
-  bool decode_block();
+  Request decode_block(std::uint32_t stream);
   std::optional<Field> take_field(std::string_view& block);
   std::optional<Field> field_at(std::size_t index) const;
 

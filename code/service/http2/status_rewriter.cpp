@@ -14,8 +14,8 @@ constexpr std::string_view literal_415 = "\0\7:status\003415"sv;
 }  // namespace
 
 bool StatusRewriter::from_client(std::string_view bytes) {
-  for (const auto& [stream, is_grpc] : requests_.scan(bytes)) {
-    if (!is_grpc) waiting_.insert(stream);
+  for (const RequestScanner::Request& request : requests_.scan(bytes)) {
+    if (!request.is_grpc) waiting_.insert(request.stream);
   }
   return waiting_.size() <= max_waiting;
 }

@@ -128,8 +128,8 @@ std::expected<std::unique_ptr<GrpcListener>, std::string> GrpcListener::start(
     auto policy = TlsPolicy::shared(settings.tls, TlsSide::client);
     if (!policy) return std::unexpected(policy.error());
     made->tls_ = *std::move(policy);
-    made->relays_ = std::make_unique<TlsRelays>();
   }
+  made->relays_ = std::make_unique<TlsRelays>();
   auto bound = made->listen(settings.addresses, {});
   if (bound) {
     bound = made->listen(settings.plaintext_addresses,
@@ -184,10 +184,12 @@ std::shared_ptr<grpc::Channel> GrpcListener::channel() {
 void GrpcListener::route(const HttpHandoff& http, Acceptor::Socket socket, bool over_limit) {
   const auto serve = [this, &http, over_limit](Acceptor::Socket routed, ClientProtocol kind) {
     if (kind == ClientProtocol::http) return http(routed.release(), over_limit);
-    check_first_request(std::move(routed), max_streams_,
-                        [this, over_limit](Acceptor::Socket checked, const std::string& received) {
-                          serve_grpc(std::move(checked), received, over_limit);
-                        });
+    const auto checked = [this, over_limit](Acceptor::Socket client, const std::string& received,
+                                            bool is_grpc_library) {
+      if (is_grpc_library) return serve_grpc(std::move(client), received, over_limit);
+      relay_grpc(std::move(client), nullptr, received, over_limit);
+    };
+    check_first_request(std::move(routed), max_streams_, checked);
   };
   route_connection(std::move(socket), handshake_timeout_, serve);
 }
@@ -196,7 +198,7 @@ void GrpcListener::route_tls(Acceptor::Socket socket, bool over_limit) {
   const auto serve = [this, over_limit](Acceptor::Socket routed, std::unique_ptr<TlsStream> tls,
                                         ClientProtocol kind) {
     if (kind == ClientProtocol::grpc) {
-      serve_grpc_tls(std::move(routed), std::move(tls), over_limit);
+      relay_grpc(std::move(routed), std::move(tls), {}, over_limit);
     } else if (http_.after_handshake) {
       http_.after_handshake(routed.release(), std::move(tls), over_limit);
     }
@@ -212,12 +214,12 @@ void GrpcListener::serve_grpc(Acceptor::Socket socket, const std::string& receiv
   give_to_grpc(socket.release(), received);
 }
 
-void GrpcListener::serve_grpc_tls(Acceptor::Socket socket, std::unique_ptr<TlsStream> tls,
-                                  bool over_limit) {
+void GrpcListener::relay_grpc(Acceptor::Socket socket, std::unique_ptr<TlsStream> tls,
+                              const std::string& received, bool over_limit) {
   const auto address = caller_at(socket.native_handle());
   boost::system::error_code error;
   RelayedClient client{grpc_name_of(address), address, socket.local_endpoint(error).port(),
-                       tls->common_name()};
+                       tls ? tls->common_name() : ""};
   if (error || address.port() == 0) return;  // already disconnected
   const auto warn = [&] {
     const std::string reason = std::generic_category().message(errno);
@@ -235,7 +237,7 @@ void GrpcListener::serve_grpc_tls(Acceptor::Socket socket, std::unique_ptr<TlsSt
     return;
   }
   calls_->set_over_limit(client.name, over_limit || room == Acceptor::Room::over_limit);
-  if (relays_->start(socket.release(), std::move(tls), pair[0], std::move(client))) {
+  if (relays_->start(socket.release(), std::move(tls), pair[0], std::move(client), received)) {
     return give_to_grpc(pair[1]);
   }
   warn();

@@ -77,7 +77,8 @@ class GrpcListener {
   void route(const HttpHandoff& http, Acceptor::Socket socket, bool over_limit);
   void route_tls(Acceptor::Socket socket, bool over_limit);
   void serve_grpc(Acceptor::Socket socket, const std::string& received, bool over_limit);
-  void serve_grpc_tls(Acceptor::Socket socket, std::unique_ptr<TlsStream> tls, bool over_limit);
+  void relay_grpc(Acceptor::Socket socket, std::unique_ptr<TlsStream> tls,
+                  const std::string& received, bool over_limit);
   void give_to_grpc(int socket, const std::string& received = {});
   void watch_for_floods(const std::stop_token& stop, CallStatistics statistics);
   void run_on_thread(const std::function<void()>& task);
@@ -89,8 +90,8 @@ class GrpcListener {
   ClientCalls* calls_ = nullptr;  // owned by the server
   HttpHandoff http_;
   HttpHandoff plaintext_http_;
-  std::shared_ptr<TlsPolicy> tls_;     // null without certificates
-  std::unique_ptr<TlsRelays> relays_;  // likewise
+  std::shared_ptr<TlsPolicy> tls_;  // null without certificates
+  std::unique_ptr<TlsRelays> relays_;
   std::unique_ptr<grpc::experimental::ExternalConnectionAcceptor> grpc_;
   std::unique_ptr<grpc::Server> server_;
   ThrottledWarning relay_warning_;

@@ -93,11 +93,11 @@ class Relay : public std::enable_shared_from_this<Relay> {
     return client_.is_open() && server_.is_open() && bind_name(server, registration_.grpc_peer());
   }
 
-  void start() {
+  void start(std::string_view received) {
     // gRPC's timeouts must also end a relay that is waiting for its client to read.
     when(server_, Descriptor::wait_error, &Relay::close_soon);
-    read_client();
-    read_server();
+    received.empty() ? read_client() : forward(received);
+    if (client_.is_open()) read_server();
   }
 
  private:
@@ -126,17 +126,36 @@ class Relay : public std::enable_shared_from_this<Relay> {
          step);
   }
 
+  // ---- the client's socket, with or without TLS
+
+  static TlsStream::Result result_of(ssize_t size, Status if_blocked) {
+    if (size > 0) return {Status::done, static_cast<std::size_t>(size)};
+    if (size == 0) return {Status::ended};
+    return {errno == EAGAIN ? if_blocked : Status::failed};
+  }
+  TlsStream::Result receive(std::span<char> bytes) {
+    if (tls_) return tls_->read(bytes);
+    return result_of(::recv(client_.native_handle(), bytes.data(), bytes.size(), 0),
+                     Status::wants_read);
+  }
+  TlsStream::Result send(std::string_view bytes) {
+    if (tls_) return tls_->write(bytes);
+    return result_of(::send(client_.native_handle(), bytes.data(), bytes.size(), MSG_NOSIGNAL),
+                     Status::wants_write);
+  }
+
   // ---- from the client to gRPC
 
   void read_client() {
-    const auto [status, size] = tls_->read(buffer());
-    if (status == Status::done) {
-      const std::string_view bytes(buffer().data(), size);
-      return statuses_.from_client(bytes) ? write_server(bytes) : close();
-    }
+    const auto [status, size] = receive(buffer());
+    if (status == Status::done) return forward({buffer().data(), size});
     if (status != Status::ended) return retry(status, &Relay::read_client);
     ::shutdown(server_.native_handle(), SHUT_WR);
     close_soon();
+  }
+
+  void forward(std::string_view bytes) {
+    statuses_.from_client(bytes) ? write_server(bytes) : close();
   }
 
   void write_server(std::string_view bytes) {
@@ -146,7 +165,9 @@ class Relay : public std::enable_shared_from_this<Relay> {
     bytes.remove_prefix(static_cast<std::size_t>(std::max<ssize_t>(sent, 0)));
     std::string(bytes).swap(for_server_);
     if (!for_server_.empty()) return when(server_, Descriptor::wait_write, &Relay::flush_server);
-    if (tls_->has_input()) return asio::post(client_.get_executor(), resume(&Relay::read_client));
+    if (tls_ && tls_->has_input()) {
+      return asio::post(client_.get_executor(), resume(&Relay::read_client));
+    }
     when(client_, Descriptor::wait_read, &Relay::read_client);
   }
 
@@ -163,12 +184,12 @@ class Relay : public std::enable_shared_from_this<Relay> {
     if (size < 0 && errno == EAGAIN) {
       return when(server_, Descriptor::wait_read, &Relay::read_server);
     }
-    tls_->shutdown();
+    if (tls_) tls_->shutdown();
     close();
   }
 
   void write_client(std::string_view bytes) {
-    const auto [status, size] = tls_->write(bytes);
+    const auto [status, size] = send(bytes);
     std::string(bytes.substr(size)).swap(for_client_);
     if (for_client_.empty()) return when(server_, Descriptor::wait_read, &Relay::read_server);
     retry(status == Status::done ? Status::wants_write : status, &Relay::flush_client);
@@ -195,7 +216,7 @@ class Relay : public std::enable_shared_from_this<Relay> {
   Descriptor server_;
   asio::steady_timer linger_;
   bool lingering_ = false;
-  std::unique_ptr<TlsStream> tls_;
+  std::unique_ptr<TlsStream> tls_;  // may be null
   ClientRegistration registration_;
   http2::StatusRewriter statuses_;
   std::string for_server_;  // read and not yet written
@@ -240,12 +261,14 @@ TlsRelays::~TlsRelays() {
   for (Worker& worker : workers_) worker.context.stop();
 }
 
-bool TlsRelays::start(int socket, std::unique_ptr<TlsStream> tls, int local, RelayedClient client) {
+bool TlsRelays::start(int socket, std::unique_ptr<TlsStream> tls, int local, RelayedClient client,
+                      std::string received) {
   asio::io_context& context = workers_.front().context;
   workers_.splice(workers_.end(), workers_, workers_.begin());
   auto relay = std::make_shared<Relay>(context, std::move(tls), std::move(client));
   if (!relay->assign(socket, local)) return false;
-  asio::post(context, [started = std::move(relay)] { started->start(); });
+  asio::post(context,
+             [started = std::move(relay), first = std::move(received)] { started->start(first); });
   return true;
 }
 

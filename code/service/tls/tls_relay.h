@@ -2,6 +2,7 @@
 /// @file
 /// Copies bytes between a client's TLS connection and a Unix socket that gRPC serves as plaintext.
 /// gRPC's own TLS cannot validate a reload, check a whole chain or report a rejected client.
+/// A plaintext connection can use a relay too, for its check of each request (status_rewriter.h).
 
 #include <boost/asio/ip/tcp.hpp>
 #include <cstdint>
@@ -40,10 +41,12 @@ class TlsRelays {
 
   /// Takes ownership of both sockets. A relay buffers at most 64 KiB in each direction. It ends
   /// when the client fails, or at most five seconds after either side has closed.
-  /// @param socket  the client's, on which `tls` has completed its handshake
-  /// @param local   one end of a new, non-blocking socket pair. Give the other to gRPC afterward
+  /// @param socket    the client's, on which `tls` has completed its handshake or is null
+  /// @param local     one end of a new, non-blocking socket pair. Give the other to gRPC afterward
+  /// @param received  the bytes that have already been read from `socket`
   /// @return false if the system has no resources for it
-  bool start(int socket, std::unique_ptr<TlsStream> tls, int local, RelayedClient client);
+  bool start(int socket, std::unique_ptr<TlsStream> tls, int local, RelayedClient client,
+             std::string received = {});
 
  private:
   struct Worker;

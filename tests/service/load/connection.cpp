@@ -128,7 +128,8 @@ void Connection::call(const std::string& path, std::string_view message, bool go
                            header(":path", path),
                            header(":authority", address_),
                            header("content-type", "application/grpc"),
-                           header("te", "trailers")};
+                           header("te", "trailers"),
+                           header("user-agent", "grpc-load/1")};
   const nghttp2_data_provider body{.source = {}, .read_callback = Callbacks::read};
   nghttp2_submit_request(session_.get(), nullptr, headers.data(), headers.size(), &body, nullptr);
   send();
