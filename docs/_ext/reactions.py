@@ -19,7 +19,7 @@ COMPLETE = "AvailableNode"
 NODE = re.compile(r"using (\w+) =\s*(Node|With)<([^>]*)>(?:::type)?;")
 DECLARED = re.compile(r"using (hears|objects_to) =\s*(?:Events|Questions)<(.*?)>;", re.DOTALL)
 ITEM = re.compile(r"\w+(?:<\w+>)?")
-COLUMNS = {"hears": ("event", "heard by"), "objects_to": ("question", "may be objected to by")}
+COLUMNS = {"hears": ("event", "handled by"), "objects_to": ("question", "may be vetoed by")}
 
 
 def parts(headers, node):
