@@ -12,6 +12,8 @@ def unlink(app: Sphinx, doctree: nodes.document) -> None:
     folder, omitted = posixpath.dirname(app.env.docname), set(app.config.exclude_patterns)
     for link in list(doctree.findall(addnodes.pending_xref)):
         target = posixpath.join(folder, link["reftarget"].partition("#")[0])
+        if link.get("refdomain") == "doc":  # later versions of MyST have already found the page
+            target = f"{link['reftarget']}.md"
         path = posixpath.normpath(target).lstrip("/")
         if link["reftype"] == "myst" and omitted & {path, posixpath.dirname(path)}:
             note = nodes.inline("", f" ({path})", classes=["directions"])

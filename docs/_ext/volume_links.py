@@ -66,10 +66,12 @@ def is_in(name: str, text: str) -> bool:
 
 
 def path_to(env: Any, place: Place, link: nodes.Element, paged: bool) -> list[str]:
-    """The names that lead to `place`, except those that the text already has. Without a page
-    number, a section needs the title of its page too."""
+    """The names that lead to `place`, except those that the text already has. With a page
+    number, the name of a section or that of its page is enough."""
     names = names_in(env, place.page)
     name = names.get(place.anchor, names[""])
+    if paged and not NUMBERED.fullmatch(name) and is_in(names[""], link.astext()):
+        return []
     path = [name] if paged or NUMBERED.fullmatch(name) else dict.fromkeys([names[""], name])
     return [escape(step) for step in path if not is_in(step, link.astext())
             and f"{step} in {link.astext()}" not in link.parent.astext()]

@@ -27,6 +27,7 @@ def on_builder(app: Any) -> None:
         config.root_doc = CONTENTS[config.volume]
         config.html_title = config.epub_title = app.env.titles[config.root_doc].astext()
         config.epub_identifier = f"raft-{config.volume}"
+        app.builder.search = False  # Sphinx would warn that the index lacks the other volume
         write(sorted(pages_under(app.env, config.root_doc)), [], "specific")
 
     if config.volume:
