@@ -4,6 +4,7 @@
     login_test.py RAFTD [TEST]
 """
 
+import contextlib
 import os
 import socket
 import sys
@@ -139,11 +140,15 @@ class AbandonedCalls(LoginTest):
     def test_the_newest_login_goes_first_once_a_client_has_given_up(self) -> None:
         self.client.call("AuthEnable")
         calls = [self.client.start("Authenticate", name="root", password="secret")
-                 for _ in range(40)]
-        wait_until(lambda: any(call.done() for call in calls))
-        self.assertTrue(calls[20].cancel())
-        wait_until(lambda: any(call.done() for call in calls[30:]))
-        self.assertLess(sum(call.done() for call in calls), 20)
+                 for _ in range(90)]
+        # Logins reach the queue after a linearizable read, so this one finishes after theirs.
+        with contextlib.suppress(RequestFailed):
+            self.client.call("Range", key=b"key")
+        self.assertTrue(calls[70].cancel())
+        wait_until(lambda: any(call.done() for call in calls[75:]))
+        self.assertLess(sum(call.done() for call in calls), 65)
+        for call in calls:
+            call.cancel()
 
 
 if __name__ == "__main__":
