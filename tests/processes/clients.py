@@ -149,8 +149,10 @@ class Tenant(threading.Thread):
         while lives and not self.ends:
             time.sleep(self.ttl * 1.2 * self.random.random())
             asked = time.monotonic()
-            answers = leases.LeaseKeepAlive(iter([rpc.LeaseKeepAliveRequest(ID=lease)]), timeout=3)
-            lives = next(answers).TTL > 0
+            # Read to the end, so that no open call is left to the garbage collector.
+            (answer,) = leases.LeaseKeepAlive(iter([rpc.LeaseKeepAliveRequest(ID=lease)]),
+                                              timeout=3)
+            lives = answer.TTL > 0
             if lives:
                 renewed = asked
                 self.renewals += 1

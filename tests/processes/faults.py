@@ -13,6 +13,7 @@ happens and when; how the members take it also depends on the machine.
 """
 
 import collections
+import faulthandler
 import itertools
 import json
 import os
@@ -270,6 +271,7 @@ class Run:
 
 def main(raftd, raft, seconds=60, seed=1):
     """The exit code."""
+    faulthandler.dump_traceback_later(float(seconds) + 200)  # shows where a stuck run is
     folder = tempfile.mkdtemp()
     cluster = OnANetwork(Network(), os.path.abspath(raftd), folder, "--snapshot-count", "1000",
                          "--heartbeat-interval", "50", "--election-timeout", "500")
