@@ -330,6 +330,7 @@ TEST(ReplicaCore, dials_a_removed_replica_only_while_it_is_running) {
   EXPECT_EQ(dialers(), 0);
 
   cluster.start(removed);
+  cluster.run(25);
   EXPECT_THAT(rejection(cluster.call(removed, command("x"))), HasSubstr("was removed"));
   cluster.crash(removed);
   cluster.run(25);
