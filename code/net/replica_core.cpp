@@ -275,6 +275,10 @@ bool ReplicaCore::Impl::is_removed(ReplicaId id) const {
   return coordination::was_removed(slot_of(id), {id}, committed_configuration());
 }
 
+void ReplicaCore::Impl::note_contact(ReplicaId id) {
+  if (is_removed(id)) dial_removed_until_ = now_ + timing().election_timeout_max;
+}
+
 // A removed replica is dialed only while it shows signs of life, so that it learns of its removal.
 ServerSet ReplicaCore::Impl::slots_to_dial() const {
   ServerSet slots = node().peers;
@@ -357,6 +361,7 @@ void ReplicaCore::tick() {
 bool ReplicaCore::receive(ReplicaId sender, std::string_view frame) {
   auto decoded = decode_replica_frame(frame);
   if (!decoded || impl_->stopped_) return decoded.has_value();
+  impl_->note_contact(sender);
   if (const auto* const raft = std::get_if<RaftFrame>(&*decoded)) {
     return impl_->receive_raft(sender, raft->datagram);
   }
@@ -374,9 +379,7 @@ void ReplicaCore::completed(const storage::DiskCompletion& completion) {
 
 void ReplicaCore::introduce(ReplicaId peer, std::string address) {
   if (slot_of(peer) == slot_of(impl_->self())) return;
-  if (impl_->is_removed(peer)) {
-    impl_->dial_removed_until_ = impl_->now_ + impl_->timing().election_timeout_max;
-  }
+  impl_->note_contact(peer);
   Impl::Introductions& known = impl_->introduced_;
   const auto found = std::ranges::find(known, peer, &Impl::Introductions::value_type::first);
   if (found != known.end()) {

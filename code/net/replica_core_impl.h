@@ -91,6 +91,7 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
   const Configuration& committed_configuration() const;
   ReplicaId leader() const;
   bool is_removed(ReplicaId id) const;
+  void note_contact(ReplicaId id);
   ServerSet slots_to_dial() const;
 
   RequestId accept(Request request, std::optional<PendingRequests::Origin> origin);

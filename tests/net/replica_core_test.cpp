@@ -119,6 +119,7 @@ class Cluster {
   std::vector<std::optional<Result>> calls;
   std::set<ReplicaId> isolated;  // unnoticed by the transport
   ReplicaId hung_disk = 0;
+  bool handshakes = true;  // otherwise frames arrive on old connections
 
  private:
   struct Packet {
@@ -134,7 +135,7 @@ class Cluster {
       return;
     }
     ReplicaCore& core = *processes.at(packet.to).core;
-    core.introduce(packet.from, address_of(packet.from));
+    if (handshakes) core.introduce(packet.from, address_of(packet.from));
     EXPECT_TRUE(core.receive(packet.from, packet.frame));
   }
 
@@ -329,8 +330,9 @@ TEST(ReplicaCore, dials_a_removed_replica_only_while_it_is_running) {
   cluster.run(25);
   EXPECT_EQ(dialers(), 0);
 
+  cluster.handshakes = false;
   cluster.start(removed);
-  cluster.run(25);
+  cluster.run(50);
   EXPECT_THAT(rejection(cluster.call(removed, command("x"))), HasSubstr("was removed"));
   cluster.crash(removed);
   cluster.run(25);
