@@ -285,7 +285,7 @@ Acceptor::Room Acceptor::find_room(int socket, int file) {
   const tcp::endpoint caller = caller_at(socket);
   limit_warning_.log(fmt::format(
       "rejected a connection from {}: the limit of {} open files for connections is reached. Check "
-      "for clients that leak connections, or raise 'ulimit -Hn' up to 32768 (81920 with TLS)",
+      "for clients that leak connections, or raise 'ulimit -Hn' up to 81920",
       caller.address().to_string(), most_files_));
   // An excess connection has up to three files on the client port, and one on an HTTP port. The
   // other two are slack, because the owners take a moment to close what was shut down.
