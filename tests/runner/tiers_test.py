@@ -153,8 +153,11 @@ class RealTable(unittest.TestCase):
             if not area.background:
                 continue
             self.assertEqual(area, Area(name, area.description, ci=area.ci, rotation=area.rotation,
-                                        background=True, needs=area.needs, command=area.command))
+                                        background=True, needs=area.needs, targets=area.targets,
+                                        command=area.command))
             self.assertLessEqual(set(area.needs), installed, name)
+            # The default area builds this library for raftd.
+            self.assertLessEqual(set(area.targets), {"raft-protocol"}, name)
 
     def test_the_area_for_pages_is_a_part_of_the_default_area(self) -> None:
         pages, default = self.table.areas["pages"], self.table.areas["default"]
