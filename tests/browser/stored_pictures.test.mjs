@@ -1,5 +1,6 @@
 // Every picture in diagrams/, as a browser draws it. The renderer only estimates the size of a
-// label, so this measures the real one, in the system's font and in the book's.
+// label, so this measures the real one, in the system's font and in the book's. Pictures of whole
+// runs are left out: they stand in for a player in the repository, and are too wide for a phone.
 
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
@@ -12,7 +13,8 @@ const skip = missing || false;
 const diagrams = join(source, 'diagrams');
 const pictures = readdirSync(diagrams, { recursive: true })
   .filter((name) => name.endsWith('.svg'))
-  .map((name) => [name, readFileSync(join(diagrams, name), 'utf8')]);
+  .map((name) => [name, readFileSync(join(diagrams, name), 'utf8')])
+  .filter(([, markup]) => !markup.includes('class="raft-gap"'));
 const face = (name, weight) => `@font-face { font-family: Label; font-weight: ${weight};
   src: url(data:font/woff2;base64,${
     readFileSync(join(source, `docs/_static/fonts/label-${name}.woff2`), 'base64')}) }`;
@@ -48,7 +50,8 @@ async function problemsOf(pictures) {
       for (const x of [left + 2, (left + right) / 2, right - 2]) {
         const point = new DOMPoint(x, (top + bottom) / 2);
         const behind = shapes.findLast((shape) => shape.isPointInFill(point)) ?? shapes[0];
-        const ratio = luminance(fill(text)) / luminance(fill(behind));
+        const background = behind ? fill(behind) : getComputedStyle(svg).backgroundColor;
+        const ratio = luminance(fill(text)) / luminance(background);
         if (Math.max(ratio, 1 / ratio) < 3) report('has too little contrast');
       }
     });
