@@ -24,8 +24,9 @@ class SampleProject(unittest.TestCase):
         cls.addClassCleanup(shutil.rmtree, cls.root)
         shutil.copytree(HERE / "sample", cls.root, dirs_exist_ok=True)
         (cls.root / "tests/runner").mkdir(parents=True)
-        for name in ("CMakeLists.txt", "labels.py", "optional_tests.cmake", "tiers.py"):
-            shutil.copy(HERE / name, cls.root / "tests/runner")
+        for path in (HERE / "CMakeLists.txt", HERE / "optional_tests.cmake", *HERE.glob("*.py")):
+            shutil.copy(path, cls.root / "tests/runner")
+        shutil.copytree(HERE.parents[1] / ".ci", cls.root / ".ci")
         subprocess.run(["cmake", "--preset", "release"], cwd=cls.root, check=True,
                        stdout=subprocess.DEVNULL)
 
@@ -50,6 +51,13 @@ class SampleProject(unittest.TestCase):
         self.assertEqual(self.run_area("slow"), ["1 passed, 0 failed, 0 skipped"])
         total = self.runner("ci-report", "default", "slow")
         self.assertEqual((total.returncode, total.stdout), (0, "\n3 passed, 0 failed, 0 skipped\n"))
+
+    def test_ci_builds_a_background_area_before_it_runs_its_command(self) -> None:
+        (self.root / "build/slow-built").unlink(missing_ok=True)
+        run = subprocess.run([self.root / ".ci/run", "1"], stdout=subprocess.PIPE,
+                             encoding="utf-8", check=False)
+        self.assertEqual((run.returncode, run.stdout.splitlines()[-1]),
+                         (0, "4 passed, 0 failed, 0 skipped"), run.stdout)
 
     def test_every_skip_is_named_with_its_reason(self) -> None:
         report = self.run_area("skips")
