@@ -27,6 +27,9 @@ class SecureCluster(Cluster):
     def context(self, name):
         """Presents certs/NAME.crt, or no certificate if the name is None."""
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        # The server closes without TLS's close_notify. OpenSSL would answer with an alert, which
+        # fails after Connection.finish() has closed the sending half.
+        context.options |= ssl.OP_IGNORE_UNEXPECTED_EOF
         context.check_hostname = False
         context.load_verify_locations(self.certs / "ca.crt")
         if name:

@@ -60,8 +60,8 @@
         if (width === 0) continue; // hidden behind its player
         picture.setAttribute('viewBox', `${x - 2} ${y - 2} ${width + 4} ${height + 4}`);
         // The caption goes below the picture or beside it, whichever leaves the picture larger.
-        const scaleIf = (/** @type {boolean} */ isTall) => {
-          this.root.classList.toggle('is-tall', isTall);
+        const scaleIf = (/** @type {boolean} */ tall) => {
+          this.root.classList.toggle('is-tall', tall);
           return /** @type {SVGSVGElement} */ (picture).getScreenCTM().a;
         };
         scaleIf(scaleIf(true) > scaleIf(false));
