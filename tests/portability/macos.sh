@@ -55,7 +55,7 @@ build_plain() { # build_plain SOURCE
   echo "Building $1"
   "${launcher[@]}" "${compiler[@]}" -std=c++20 -Wall -Wextra -Werror \
     -isystem "$build/plain/include" -c "$1" -o "$program.o" || return
-  if [[ $name == security/* ]]; then
+  if [[ $name == security/* || $name == final/* ]]; then
     openssl_stubs "$program.o" >"$program-openssl.cpp"
     inputs+=("$program-openssl.cpp")
   fi
