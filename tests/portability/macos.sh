@@ -30,7 +30,7 @@ build_raft() {
     python3 -B tests/warnings/check_warnings.py "$build"
 }
 
-# Chapter 12's programs get the headers of this machine's OpenSSL, which are not specific to Linux.
+# Programs with TLS get the headers of this machine's OpenSSL, which are not specific to Linux.
 link_openssl_headers() {
   local header
   mkdir -p "$build/plain/include/openssl"
@@ -51,15 +51,11 @@ build_plain() { # build_plain SOURCE
   local name=${1#code/plain/}
   name=${name%.cpp}
   local program=$build/plain/${name/\//-}
-  local inputs=("$program.o")
   echo "Building $1"
   "${launcher[@]}" "${compiler[@]}" -std=c++20 -Wall -Wextra -Werror \
     -isystem "$build/plain/include" -c "$1" -o "$program.o" || return
-  if [[ $name == security/* || $name == final/* ]]; then
-    openssl_stubs "$program.o" >"$program-openssl.cpp"
-    inputs+=("$program-openssl.cpp")
-  fi
-  "${compiler[@]}" "${inputs[@]}" -o "$program"
+  openssl_stubs "$program.o" >"$program-openssl.cpp"
+  "${compiler[@]}" "$program.o" "$program-openssl.cpp" -o "$program"
 }
 
 status=0
