@@ -5,7 +5,9 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+
+import { emptyPage, missing } from '../browser/pages.mjs';
 
 const build = process.env.RAFT_BUILD ?? fileURLToPath(new URL('../../build', import.meta.url));
 const site = join(build, 'site');
@@ -111,5 +113,18 @@ for (const volume of volumes) {
       return !target || (id && !target.includes(` id="${id}"`));
     }).map((link) => `${name}: ${link}`));
     assert.deepEqual(dead, []);
+  });
+
+  test(`each page of ${volume}.epub fits a phone's width`, { skip: missing || skip }, async () => {
+    const viewport = { width: 390, height: 844 };
+    const page = await emptyPage({ viewport });
+    const tooWide = [];
+    for (const name of formats.EPUB(volume).keys()) {
+      await page.goto(pathToFileURL(join(build, 'book/epub', volume, `${name}.xhtml`)).href);
+      const width = await page.evaluate(() => document.documentElement.scrollWidth);
+      if (width > viewport.width) tooWide.push(`${name}: ${width} px`);
+    }
+    await page.close();
+    assert.deepEqual(tooWide, []);
   });
 }
