@@ -111,6 +111,8 @@ copybutton_prompt_is_regexp = True
 copybutton_selector = ":not(.is-folded) > .highlight > pre, .is-folded > .highlight"
 
 epub_title = project
+epub_description = "Learn the Raft consensus algorithm by building a replicated database in C++."
+epub_contributor = author
 epub_basename = "Abookthatruns"
 epub_show_urls = "no"
 epub_tocdepth = 2

@@ -14,6 +14,7 @@ packages_for_need() { # packages_for_need NEED: prints entries as in packages.sh
     node | node-client) entries=("${NODE_PACKAGES[@]}") ;;
     tutor) entries=("${TUTOR_TEST_PACKAGES[@]}") ;;
     clangd) entries=("${CLANGD_TEST_PACKAGES[@]}") ;;
+    epubcheck) entries=(epubcheck:/usr/bin/epubcheck default-jre-headless:java) ;;
     go) entries=(golang-go:go) ;;
     java) entries=(default-jdk-headless:javac) ;;
     package) entries=("${PACKAGING_PACKAGES[@]}") ;;
@@ -31,7 +32,7 @@ packages_for_tests() { # packages_for_tests NEED...
 }
 
 # Needs that only Debian may be able to meet. Without one, its areas are skipped as a whole.
-is_debian_need() { [[ " clang go java linters load package publish " == *" $1 "* ]]; }
+is_debian_need() { [[ " clang epubcheck go java linters load package publish " == *" $1 "* ]]; }
 
 missing_for_need() { # missing_for_need NEED: prints what keeps its areas from running
   local entries=()

@@ -9,6 +9,10 @@ def from_the_top(address):
     return posixpath.normpath(page) + mark + place
 
 
+def page_of(entry):
+    return entry["refuri"].partition("#")[0]
+
+
 def on_builder(app):
     if app.builder.name != "epub":
         return
@@ -18,6 +22,9 @@ def on_builder(app):
         collect()
         for entry in app.builder.refnodes:
             entry["refuri"] = from_the_top(entry["refuri"])
+        # The contents must be in reading order: a page's sections precede the pages under it.
+        pages = [page_of(entry) for entry in app.builder.refnodes]
+        app.builder.refnodes.sort(key=lambda entry: pages.index(page_of(entry)))
 
     app.builder.get_toc = get_toc
 

@@ -37,6 +37,7 @@ from command import printed
 import panel_option
 from numbered import captioned, cited_as
 from pictures import ballots, clocks, curve_plot, line_of_terms, machine, panels, roles, votes
+from pictures.canvas import without_links
 from pictures.recorder import recorder
 from pictures.script import ScriptError
 from recorded import RunFailed, record
@@ -134,6 +135,8 @@ class Picture(SphinxDirective):
             picture = panel_option.drawn(self, *files) if is_panels else still.draw(kind, files)
         except RunFailed as problem:
             raise self.error(str(problem))
+        if self.env.app.builder.name == "epub":  # EPUB 3.2 forbids role="group" on an SVG
+            picture = without_links(picture)
         box = nodes.container(classes=["picture"])
         box += nodes.raw("", picture, format="html")
         says = nodes.container(classes=["picture-says"])

@@ -26,7 +26,7 @@ def on_builder(app: Any) -> None:
         # Sphinx has saved its environment by now. An earlier change would make it read every page.
         config.root_doc = CONTENTS[config.volume]
         config.html_title = config.epub_title = app.env.titles[config.root_doc].astext()
-        config.epub_identifier = f"raft-{config.volume}"
+        config.epub_identifier = config.epub_uid = f"raft-{config.volume}"
         app.builder.search = False  # Sphinx would warn that the index lacks the other volume
         write(sorted(pages_under(app.env, config.root_doc)), [], "specific")
 

@@ -135,10 +135,14 @@ class Canvas:
             *self.shapes, *self.texts, "</svg>"])
 
 
+def without_links(svg: str) -> str:
+    return re.sub(r"</?a\b[^>]*>", "", svg).replace('role="group"', 'role="img"', 1)
+
+
 def standalone(svg: str) -> str:
     """The picture as a file: with its own dark colors, and without links, which an image lacks."""
     used = sorted(set(re.findall(r"\b([fs])-(\w+)", " ".join(re.findall(r' class="(.*?)"', svg)))))
     rules = "".join(f".{kind}-{color}{{{'fill' if kind == 'f' else 'stroke'}:{DARK[color]}}}"
                     for kind, color in used)
     style = f"<style>@media screen and (prefers-color-scheme:dark){{{rules}}}</style>"
-    return re.sub(r"</?a\b[^>]*>", "", svg).replace("\n", f"\n{style}\n", 1)
+    return without_links(svg).replace("\n", f"\n{style}\n", 1)
