@@ -17,8 +17,10 @@ SURELY_NOTHING_HAPPENED = "failed to connect"
 
 def channel_to(member):
     """Through no proxy of the environment, and back soon when the member is."""
+    # With retries, gRPC 1.51 can block a stream's read past its deadline when the member has died.
     return grpc.insecure_channel(member.client_url.removeprefix("http://"),
                                  options=[("grpc.enable_http_proxy", 0),
+                                          ("grpc.enable_retries", 0),
                                           ("grpc.max_reconnect_backoff_ms", 200)])
 
 
@@ -149,7 +151,6 @@ class Tenant(threading.Thread):
         while lives and not self.ends:
             time.sleep(self.ttl * 1.2 * self.random.random())
             asked = time.monotonic()
-            # Read to the end, so that no open call is left to the garbage collector.
             (answer,) = leases.LeaseKeepAlive(iter([rpc.LeaseKeepAliveRequest(ID=lease)]),
                                               timeout=3)
             lives = answer.TTL > 0
