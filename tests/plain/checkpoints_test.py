@@ -5,6 +5,7 @@ docs/authoring.md has the rules that this checks.
 """
 
 import argparse
+import os
 import re
 import sys
 import time
@@ -110,6 +111,16 @@ def follow_short_chapter(page, program, run_checkpoint):
     compare_with_finished(program)
 
 
+def ram_disk() -> Path | None:
+    """On a busy disk, a sync can outlast the election timeout and depose a checkpoint's leader.
+
+    Returns None if programs can't be built and run in memory, as in many containers.
+    """
+    path = Path("/dev/shm")
+    usable = os.access(path, os.W_OK) and not os.statvfs(path).f_flag & os.ST_NOEXEC
+    return path if usable else None
+
+
 def reader_folder(root: Path, chapter: int) -> Path:
     """Chapter 14 has a folder of its own, beside the finished database."""
     database = root / "my/database"
@@ -125,7 +136,7 @@ def check(page, options):
     number = page.parent.name.partition("-")[0]
     program = TypedProgram(reader_files.version_of(page))
     follow_page = follow_short_chapter if int(number) in SHORT_CHAPTERS else follow
-    with Cluster(program=None) as cluster:
+    with Cluster(program=None, parent_directory=ram_disk()) as cluster:
         directory = reader_folder(cluster.directory, int(number))
         for name in ("chapters", "code", "learn"):
             (cluster.directory / name).symlink_to(ROOT / name)

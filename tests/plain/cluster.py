@@ -163,10 +163,11 @@ class Cluster:
     file_stem = "server"
     tls = None  # the ssl.SSLContext of the test's own connections
 
-    def __init__(self, program):
+    def __init__(self, program, parent_directory=None):
         self.program = program
         self.resources = contextlib.ExitStack()
-        self.directory = pathlib.Path(self.resources.enter_context(tempfile.TemporaryDirectory()))
+        directory = tempfile.TemporaryDirectory(dir=parent_directory)
+        self.directory = pathlib.Path(self.resources.enter_context(directory))
         self.servers = {number: Server(self, number, self.reserve_port())
                         for number in range(1, 10)}
         # Every possible ID gets an address, so that no message can reach a default port.
