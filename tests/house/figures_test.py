@@ -84,8 +84,11 @@ class Forms(unittest.TestCase):
                          ["1:book 7A Ada", *["2:book 7A Bob"] * 3])
 
     def test_a_moment_in_words_includes_the_rest_of_that_step(self):
-        self.assertIn("2:-", words("logs at [S2 leader]"))
-        self.assertNotIn("2:-", words("logs at before [S2 leader]"))
+        self.assertIn("2:no-op", words("logs at [S2 leader]"))
+        self.assertNotIn("2:no-op", words("logs at before [S2 leader]"))
+
+    def test_a_figure_cannot_make_committed_entries_look_uncommitted(self):
+        self.assertEqual(drawn("logs; hide commits"), drawn("logs"))
 
     def test_the_legend_lists_the_symbols_in_use_and_no_others(self):
         for text, used, unused in [

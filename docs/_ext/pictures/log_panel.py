@@ -16,6 +16,7 @@ from replay import Server
 
 ROW, HEADER, GAP = 40, 26, 14
 MIN_CELL = 40
+# "commits" is accepted but hides nothing, because an unfilled entry would look uncommitted.
 PARTS = ("commands", "prefixes", "commits", "no-ops", "indexes", "terms", "roles", "log")
 # Each has a header and a value.
 COLUMNS: dict[str, tuple[str, Callable[[Server], object]]] = {
@@ -145,9 +146,8 @@ class LogPanel(Form):
         term, command = server.log[index - 1]
         if "commands" in self.hidden:
             return str(term)
-        if "prefixes" in self.hidden:
-            return "no-op" if command == "-" else self.renamed(command)
-        return entry_text(term, self.renamed(command))
+        text = "no-op" if command == "-" else self.renamed(command)
+        return text if "prefixes" in self.hidden else entry_text(term, text)
 
     def value(self, server: Server, column: Callable[[Server], object]) -> str:
         return self.renamed(str(column(server))) or "none"
@@ -251,11 +251,10 @@ class LogPanel(Form):
             self.canvas.text(self.edge(0) + 4, y, "empty", "soft")
         for index in self.shown_indexes():
             if text := self.cell(server, index):
-                shows_commits = self.run.has_terms and "commits" not in self.hidden
-                is_committed = index <= server.committed if shows_commits else None
+                is_committed = index <= server.committed if self.run.has_terms else None
                 symbols.entry(self.canvas, self.edge(index), y, self.grid.cells[index], text,
                               server.log[index - 1][0], is_committed, margin=4)
-                self.explain_entry(server.log[index - 1][1], is_committed)
+                self.explain_entry(is_committed)
         if self.against and (index := first_difference(server, self.against)) in self.indexes:
             x = self.edge(index)
             self.canvas.line([(x, y - 19), (x, y + 19)], "bad", 5)
@@ -264,19 +263,17 @@ class LogPanel(Form):
             if header in self.columns:
                 self.canvas.text(x, y, self.value(server, self.columns[header]))
 
-    def explain_entry(self, command: str, is_committed: bool | None) -> None:
+    def explain_entry(self, is_committed: bool | None) -> None:
         if not self.run.has_terms:
             return
         if is_committed:
             self.legend.add_box("marked as committed", "soft")
-        elif is_committed is not None:
+        else:
             self.legend.add_box("not marked as committed", "bg")
         if "commands" in self.hidden:
             self.legend.add_text("number in entry = term")
         elif "prefixes" not in self.hidden:
             self.legend.add_text("entry = term:command")
-            if command == "-":
-                self.legend.add_text("“-” = no-op")
 
     def draw_snapshot(self, server: Server, y: float) -> None:
         last = min(server.log_start, self.indexes.stop - 1)
