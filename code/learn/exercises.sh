@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# ./learn exercise, ./learn grade and ./learn verify.
+# ./learn exercise, ./learn grade, ./learn copy and ./learn verify.
 
 do_exercise() { # listing, showing and copying exercises needs no build
   reserve_stdout
@@ -23,6 +23,12 @@ do_grade() {
   require_python
   cd "$CALLER_DIR" || exit
   exec_program "$PYTHON" -B "$CHECKOUT/exercises/grader/grade.py" "$@"
+}
+
+do_copy() {
+  cd "$CALLER_DIR" || exit
+  export RAFT_PROGRAM_NAME="$TYPED_NAME copy"
+  exec_program "$BASH" "$CHECKOUT/code/cli/copy.sh" "$@"
 }
 
 do_verify() {
