@@ -2,6 +2,7 @@
 
 import difflib
 import re
+from collections.abc import Collection
 from dataclasses import dataclass
 from itertools import accumulate, groupby, takewhile
 
@@ -94,9 +95,10 @@ class Edit:
     source: SourceFile
     final: SourceFile
     is_brief: bool = False
+    earlier_gaps: Collection[str] = ()  # of the chapter's earlier edits to this file
 
     def rows(self, chosen: list[Declaration], deleted: list[Declaration]) -> list[Row]:
-        """`chosen` are from `source`, in the order to show, and `deleted` are from `current`."""
+        """`chosen` are from `source`, and `deleted` are from `current`."""
         levels = (keyed(file.top_level) for file in (self.current, self.source, self.final))
         return self.scope(*levels, chosen=chosen, deleted=deleted, depth=0)
 
@@ -115,7 +117,7 @@ class Edit:
         indent = "  " * depth
         rows: list[Row] = []
         above = -1
-        for key in self.sequence(list(shown), list(gone), order, list(final)):
+        for key in self.in_file_order(list(shown | gone), order, list(final)):
             is_new = key not in order
             if is_new:
                 order.insert(self.place(key, order, list(final)) if current else len(order), key)
@@ -137,8 +139,7 @@ class Edit:
             rows.append(Row(SAME, indent + GAP, is_context=True))
         return rows
 
-    @staticmethod
-    def gap(position: int, above: int, siblings: list[Declaration], is_new: bool) -> str:
+    def gap(self, position: int, above: int, siblings: list[Declaration], is_new: bool) -> str:
         """The gap, if any, between the siblings at `above` (-1 for none) and at `position`."""
         if siblings[position].name == PREAMBLE:
             return ""
@@ -150,20 +151,21 @@ class Edit:
             return ""
         if not is_new or is_first and position + 1 == len(siblings):
             return GAP
-        if is_first:
+        after = f"{GAP} add after {spoken_name(siblings[position - 1])}:"
+        has_next = position + 1 < len(siblings) and siblings[position + 1].name != POSTAMBLE
+        # A second "add after X" would leave the reader to guess which addition comes first.
+        if is_first or has_next and after in self.earlier_gaps:
             return f"{GAP} add before {spoken_name(siblings[position + 1])}:"
-        return f"{GAP} add after {spoken_name(siblings[position - 1])}:"
+        return after
 
     @staticmethod
-    def sequence(shown: list[Key], gone: list[Key], order: list[Key],
-                 final: list[Key]) -> list[Key]:
-        """`shown`, with each deleted declaration before the first one that will follow it."""
-        keys = list(shown)
-        for key in (key for key in gone if key not in shown):
-            following = (i for i, other in enumerate(keys) if order.index(key) <= (
-                order.index(other) if other in order else Edit.place(other, order, final)))
-            keys.insert(next(following, len(keys)), key)
-        return keys
+    def in_file_order(keys: list[Key], current: list[Key], final: list[Key]) -> list[Key]:
+        """Sorts the edits, so that the reader works through the file from top to bottom."""
+        order = list(current)
+        for key in keys:
+            if key not in order:
+                order.insert(Edit.place(key, order, final) if current else len(order), key)
+        return sorted(keys, key=order.index)
 
     @staticmethod
     def place(key: Key, order: list[Key], final: list[Key]) -> int:
@@ -200,7 +202,7 @@ class Edit:
                         self.source.lines[new.span.start:new.start + 1])
         # An unchanged comment goes with the struct's first member.
         if all(row.mark == SAME for row in head):
-            has_first = bool(chosen) and chosen[0] is new.members[0]
+            has_first = any(each is new.members[0] for each in chosen)
             head = [*head[:-1] * has_first, Row(SAME, head[-1].text, is_context=True)]
         members = self.scope(*(keyed(each.members if each else []) for each in (old, new, final)),
                              chosen=chosen, deleted=deleted, depth=len(new.enclosing) + 1)

@@ -1,6 +1,7 @@
 """Follows the files of a reader through a page, so that each listing is an edit to those files."""
 
 import re
+from collections import defaultdict
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -108,6 +109,7 @@ class ReaderFiles:
         self.version = version_of(page)
         self.final = finished_files(self.version)
         self.files = starting_files(self.version) if self.version else {}
+        self.gaps: defaultdict[str, set[str]] = defaultdict(set)  # shown so far, by file
 
     def checkpoint(self, session: list[str]) -> None:
         self.files |= {name: self.final[name] for name in copied_files(session)
@@ -120,7 +122,7 @@ class ReaderFiles:
         current, final = self.files.get(path.name, EMPTY), self.final[path.name]
         if not names:
             return self.whole_file(path.name, final.lines)
-        rows = Edit(current, final, final, is_brief).rows(
+        rows = Edit(current, final, final, is_brief, self.gaps[path.name]).rows(
             plain_source.select(final, source, names),
             plain_source.select(current, source, deletes))
         if not current.lines and names[0] == PREAMBLE:
@@ -141,7 +143,8 @@ class ReaderFiles:
         is_brief = any(code_edit.GAP_LINE.fullmatch(line) for each in shown
                        for found in new.file.by_name[each] if found.is_function
                        for line in new.lines(found.span))
-        return self.typed(name, Edit(current, source, self.final[name], is_brief).rows(
+        edit = Edit(current, source, self.final[name], is_brief, self.gaps[name])
+        return self.typed(name, edit.rows(
             [each for shown_name in dict.fromkeys(shown) for each in source.by_name[shown_name]],
             [each for gone in dict.fromkeys(had) if gone not in shown
              for each in current.by_name.get(gone, [])]))
@@ -153,4 +156,6 @@ class ReaderFiles:
 
     def typed(self, name: str, rows: list[Row]) -> Listing:
         self.files[name] = code_edit.apply(self.files.get(name, EMPTY), rows)
+        self.gaps[name] |= {row.text.strip() for row in rows
+                            if code_edit.GAP_LINE.fullmatch(row.text)}
         return described(rows)

@@ -83,8 +83,9 @@ class Listings(Versions):
         self.assertEqual(self.lines("Wal::Wal", "append")[2:5],
                          ["  explicit Wal(int start) : size(start) {}", "", "  void append() {"])
 
-    def test_a_jump_backward_is_a_gap(self):
-        self.assertEqual(self.lines("on_sync", "size")[3:5], ["  // ...", "  int size = 0;"])
+    def test_declarations_appear_in_file_order(self):
+        self.assertEqual(self.lines("append", "on_sync", "Record"),
+                         self.lines("Record", "on_sync", "append"))
 
     def test_a_struct_has_its_comment_when_whole_or_with_its_first_member(self):
         self.assertIn("\n".join(self.lines("Wal")) + "\n\nstruct File", WAL)
@@ -164,6 +165,17 @@ class Edits(Versions):
             " struct Wal {", "   // ...", "-  void close() {}", "+  void sync() {}", " };"])
         self.assertIn("  // ... add after close:",
                       self.reader().plain("clients/wal", ["sync"], False, []).stored()[1])
+
+    def test_new_declarations_appear_in_file_order(self) -> None:
+        _, lines = self.reader().plain("clients/wal", ["sync", "append"], False, []).stored()
+        self.assertLess(lines.index("+    size += 2;"), lines.index("+  void sync() {}"))
+
+    def test_two_listings_do_not_add_after_the_same_declaration(self) -> None:
+        reader = self.reader("07-storage")
+        reader.plain("storage/wal", ["preamble", "Record"], False, [])
+        places = [reader.plain("storage/wal", [name], False, []).stored()[1][0]
+                  for name in ("File", "Wal")]
+        self.assertEqual(places, ["// ... add after Record:", "// ... add before File:"])
 
     def test_a_new_file_has_its_namespace(self) -> None:
         shown = self.reader("07-storage").plain("storage/wal", ["preamble", "Record"], False, [])
