@@ -17,6 +17,7 @@ packages_for_need() { # packages_for_need NEED: prints entries as in packages.sh
     epubcheck) entries=(epubcheck:/usr/bin/epubcheck default-jre-headless:java) ;;
     go) entries=(golang-go:go) ;;
     java) entries=(default-jdk-headless:javac) ;;
+    zsh) entries=(zsh:zsh) ;;
     package) entries=("${PACKAGING_PACKAGES[@]}") ;;
     publish) entries=("${PLAYGROUND_PACKAGES[@]}" "${SITE_PACKAGES[@]}") ;;
     etcd | linters | patroni | kubernetes | prometheus) return 0 ;;
@@ -32,7 +33,7 @@ packages_for_tests() { # packages_for_tests NEED...
 }
 
 # Needs that only Debian may be able to meet. Without one, its areas are skipped as a whole.
-is_debian_need() { [[ " clang epubcheck go java linters load package publish " == *" $1 "* ]]; }
+is_debian_need() { [[ " clang epubcheck go java linters load package publish zsh " == *" $1 "* ]]; }
 
 missing_for_need() { # missing_for_need NEED: prints what keeps its areas from running
   local entries=()

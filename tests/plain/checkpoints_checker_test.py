@@ -35,7 +35,7 @@ class Checker(unittest.TestCase):
             page = Path(folder, chapter, "chapter.md")
             page.parent.mkdir()
             page.write_text(text, encoding="utf-8")
-            check(page, argparse.Namespace(only=only, verbose=False))
+            check(page, argparse.Namespace(only=only, verbose=False, shell="bash"))
 
     def test_a_complete_chapter_passes(self):
         self.check(COMPLETE)

@@ -7,12 +7,13 @@ docs/authoring.md has the rules that this checks.
 import argparse
 import os
 import re
+import shutil
 import sys
 import time
 from pathlib import Path
 
 from cluster import ROOT, Cluster
-from terminal import Terminal
+from terminal import SHELLS, Terminal
 from typed_program import TypedProgram
 import plain_source  # typed_program has added docs/_ext to the path
 import reader_files
@@ -23,6 +24,7 @@ MAX_LISTINGS, MIN_CHECKPOINTS = 3, 3
 # These only look, so they are repeated until the cluster has caught up, as a reader would do.
 OBSERVES = re.compile(r"(cat|cut|grep|head|ls|tail|wc) |.*\./ask S\S+ status\b")
 CATCH_UP_SECONDS = 20
+SKIPPED = 77  # the exit status that tells ctest so
 
 
 def steps(session):
@@ -142,7 +144,7 @@ def check(page, options):
             (cluster.directory / name).symlink_to(ROOT / name)
         if "cluster/ask" not in page.read_text(encoding="utf-8"):  # the chapter copies it itself
             (directory / "ask").symlink_to(plain_source.PLAIN / "cluster/ask")
-        with Terminal(cluster, directory) as terminal:
+        with Terminal(cluster, directory, options.shell) as terminal:
             reader = Reader(program, directory, terminal, options.verbose)
 
             def run_checkpoint(number, block):
@@ -160,7 +162,12 @@ def main():
     parser.add_argument("-v", "--verbose", action="store_true", help="print every command's output")
     parser.add_argument("--only", type=int, nargs="*", metavar="N",
                         help="run only these checkpoints; without N, only check the listings")
+    parser.add_argument("--shell", choices=SHELLS, default="bash",
+                        help="the shell that runs the commands (default: bash)")
     options = parser.parse_args()
+    if not shutil.which(options.shell):
+        print(f"Skipped: install {options.shell} to run this test.")
+        sys.exit(SKIPPED)
     page = next(ROOT.glob(f"chapters/{options.chapter:02}-*/chapter.md"))
     try:
         check(page, options)

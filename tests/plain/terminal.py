@@ -10,18 +10,24 @@ import threading
 from cluster import DEADLINE
 
 FINISHED = "-- the command has finished --"
-JOB_NOTICE = re.compile(r"bash: line \d+: +\d+ (Killed|Terminated)\b")
+JOB_NOTICE = re.compile(r"/dev/fd/\d+: line \d+: +\d+ (Killed|Terminated)\b")
+SHELLS = {"bash": ["bash"], "zsh": ["zsh", "--no-rcs"]}
 
 
 class Terminal:
-    def __init__(self, cluster, directory):
+    def __init__(self, cluster, directory, shell="bash"):
         """`cluster` only reserves the ports, and keeps the log of the background jobs."""
         self.log = cluster.directory / "background.log"
         self.ports = {str(7000 + each.id): str(each.port) for each in cluster.servers.values()}
+        # The commands have their own pipe, so that a program can't read them as its input.
+        read_end, write_end = os.pipe()
         self.shell = subprocess.Popen(
-            ["bash"], cwd=directory, env=cluster.environment | {"LC_ALL": "C"},
-            stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+            [*SHELLS[shell], f"/dev/fd/{read_end}"], pass_fds=[read_end], cwd=directory,
+            env=cluster.environment | {"LC_ALL": "C"},
+            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
             encoding="utf-8", errors="replace", start_new_session=True)
+        os.close(read_end)
+        self.commands = os.fdopen(write_end, "w", encoding="utf-8")
         self.lines = queue.SimpleQueue()
         threading.Thread(target=self.read_output, daemon=True).start()
 
@@ -31,7 +37,7 @@ class Terminal:
     def __exit__(self, *_):
         os.killpg(self.shell.pid, signal.SIGKILL)
         self.shell.wait()
-        self.shell.stdin.close()
+        self.commands.close()
 
     def read_output(self):
         with self.shell.stdout as output:
@@ -40,10 +46,11 @@ class Terminal:
 
     def run(self, command):
         """The lines that the command prints. Those of background jobs go to the log."""
-        redirection = f">>'{self.log}' 2>&1" if re.search(r"(?<![&>])&(?![&>])", command) else ""
-        self.shell.stdin.write(f"{{ {replace_ports(command, self.ports)}\n"
-                               f"}} </dev/null {redirection}; echo '{FINISHED}'\n")
-        self.shell.stdin.flush()
+        script = replace_ports(command, self.ports)
+        if re.search(r"(?<![&>])&(?![&>])", command):
+            # Braces around the command would change zsh's job numbers.
+            script = f"exec 9>&1 >>'{self.log}' 2>&1\n{script}\nexec >&9 2>&1"
+        print(script, f"echo '{FINISHED}'", sep="\n", file=self.commands, flush=True)
         shown_ports = {port: shown for shown, port in self.ports.items()}
         printed = []
         try:
