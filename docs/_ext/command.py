@@ -45,6 +45,8 @@ class Differs(Exception):
 def printed(command, program):
     """The exit code and what `command` prints, standard output and then standard error."""
     words = shlex.split(command)
+    if words[0] == "./learn":  # which would build raft, and pass the arguments on
+        words[0] = "raft"
     if words[0] not in ("raft", "g++", "sed"):
         raise Differs(f"'{words[0]}' is not a command of the book; raft, g++ and sed are")
     try:
