@@ -21,6 +21,7 @@ import sys
 from html import escape
 from itertools import groupby
 from pathlib import Path
+from typing import Any
 
 from docutils import nodes
 from docutils.statemachine import StringList
@@ -31,8 +32,9 @@ sys.path.insert(0, str(ROOT / "exercises/tutor"))
 
 import figures  # noqa: E402
 import own_raft  # noqa: E402
-from exercise import KINDS, BadExercise, all_exercises, chapter_name, load  # noqa: E402
+from exercise import KINDS, BadExercise, Exercise, all_exercises, chapter_name, load  # noqa: E402
 from made_into import builder  # noqa: E402
+from main_path import main_path, more_exercises  # noqa: E402
 from playground import is_live  # noqa: E402
 from program import questions_of  # noqa: E402
 from setting import homes_of_types  # noqa: E402
@@ -41,7 +43,18 @@ LANGUAGES = {".h": "cpp", ".cpp": "cpp", ".diff": "diff", ".raft": "text", ".txt
 
 
 def facts(exercise):
-    return f"{exercise.kind} · difficulty {exercise.grade} of 3 · about {exercise.minutes} minutes"
+    return (f"{exercise.kind} · difficulty {exercise.grade} of 3 · about {exercise.minutes} minutes"
+            + (" · works in the browser" if exercise.is_judged_anywhere else "")
+            + (f" · also numbered {exercise.number}" if exercise.step else ""))
+
+
+def groups() -> list[tuple[str, str, list[Exercise]]]:
+    """The sections of the exercises' page, each with its anchor and its title."""
+    exercises = all_exercises()
+    chapters = groupby(main_path(exercises), lambda exercise: exercise.chapter)
+    return [*((f"chapter-{int(name[:2])}", f"Chapter {int(name[:2])}: {chapter_name(name)}",
+               list(found)) for name, found in chapters),
+            ("more-exercises", "More exercises", more_exercises(exercises))]
 
 
 class Card(SphinxDirective):
@@ -67,7 +80,7 @@ def card(env, exercise):
     uri = builder().get_relative_uri(env.docname, page)
     if builder().name == "singlehtml":  # it gives this form only for pages that it has read
         uri = f"#document-{page}"
-    line += nodes.reference("", f"Exercise {exercise.number}: {exercise.title}", internal=True,
+    line += nodes.reference("", f"Exercise {exercise.label}: {exercise.title}", internal=True,
                             refuri=uri, classes=["exercise-link"])
     line += nodes.inline("", facts(exercise), classes=["exercise-facts"])
     box += line
@@ -128,8 +141,8 @@ def about(exercise):
 
 def in_terminal(exercise):
     return (f"To do this exercise in a terminal:\n\n"
-            f"```text\n./learn exercise start {exercise.number}\n"
-            f"./learn exercise watch {exercise.number}\n```\n\n"
+            f"```text\n./learn exercise start {exercise.label}\n"
+            f"./learn exercise watch {exercise.label}\n```\n\n"
             + ("The first command tells you which file to edit." if exercise.is_judged_anywhere else
                f"The first command creates `my/{exercise.name}/{exercise.file}` for you to edit.")
             + " The second checks your work every time you save.")
@@ -186,7 +199,19 @@ def question(asked):
 def on_source(app, docname, source):
     """The heading of an exercise has the number by which the chapters and the tutor call it."""
     if docname.startswith("exercises/") and docname.endswith("/exercise"):
-        source[0] = source[0].replace("# ", f"# {load(ROOT / Path(docname).parent).number} ", 1)
+        source[0] = source[0].replace("# ", f"# {load(ROOT / Path(docname).parent).label} ", 1)
+    if docname == "exercises":  # a glob would put the pages in the order of their numbers
+        pages = (f"/exercises/{one.name}/exercise" for *_, found in groups() for one in found)
+        source[0] = source[0].replace("/exercises/*/*/exercise", "\n".join(pages))
+
+
+def on_doctree(app: Any, doctree: nodes.document) -> None:
+    """A heading's anchor leaves out a leading number, and so must leave out a label too."""
+    if app.env.docname.startswith("exercises/") and app.env.docname.endswith("/exercise"):
+        anchors = doctree.next_node(nodes.section)["ids"]
+        anchor = nodes.make_id(load(ROOT / Path(app.env.docname).parent).title)
+        if anchor not in anchors:
+            anchors.insert(0, anchor)
 
 
 def on_page(app, pagename, templatename, context, doctree):
@@ -209,21 +234,18 @@ def on_finished(app, problem):
 
 
 class List(SphinxDirective):
-    """All exercises, by chapter."""
+    """The main path by chapter, and then the other exercises."""
 
     def run(self):
         listing = [raw('<div class="exercise-keeping"></div>')]
-        for chapter, exercises in groupby(all_exercises(), lambda exercise: exercise.chapter):
-            listing.append(self.section(chapter, exercises))
-        return listing
+        return listing + [self.section(*group) for group in groups()]
 
-    def section(self, chapter, exercises):
+    def section(self, anchor, title, exercises):
         """A heading that appears in the page's table of contents, and the chapter's cards."""
-        self.env.note_dependency(str(ROOT / "chapters" / chapter / "chapter.md"))
-        number = int(chapter[:2])
-        section = nodes.section(ids=[f"chapter-{number}"])
-        section += nodes.title(text=f"Chapter {number}: {chapter_name(chapter)}")
+        section = nodes.section(ids=[anchor])
+        section += nodes.title(text=title)
         for exercise in exercises:
+            self.env.note_dependency(str(ROOT / "chapters" / exercise.chapter / "chapter.md"))
             self.env.note_dependency(str(exercise.folder / "exercise.toml"))
             section += card(self.env, exercise)
         return section
@@ -283,6 +305,7 @@ def setup(app):
     app.add_directive("exercises", List)
     app.add_directive("own-raft-levels", OwnRaftLevels)
     app.connect("source-read", on_source)
+    app.connect("doctree-read", on_doctree)
     app.connect("html-page-context", on_page)
     app.connect("build-finished", on_finished)
     return {"parallel_read_safe": True, "parallel_write_safe": True}

@@ -13,7 +13,7 @@ from sphinx.application import Sphinx
 from pdf_links import CROSS_REFERENCE, elements, page_number
 from volumes import CONTENTS, pages_under
 
-NUMBERED = re.compile(r"(chapter|exercise|Figure|Listing) \d[\d.]*")
+NUMBERED = re.compile(r"(chapter|exercise|Figure|Listing) \d[\d.]*[a-z]?")
 PAGE = "p.&#8239;"
 
 
@@ -39,7 +39,7 @@ def name_of(node: Any) -> str:
                 return str(label.astext())
         node = node.parent
     title = node[0].astext()
-    if number := re.match(r"(\d+)\. |(\d+\.\d+) ", title):
+    if number := re.match(r"(\d+)\. |(\d+\.\d+|\d+[a-z]) ", title):
         if isinstance(node.parent, nodes.document):
             return f"chapter {number[1]}" if number[1] else f"exercise {number[2]}"
     return f"“{title}”"

@@ -4,8 +4,6 @@ import json
 import os
 import re
 from collections.abc import Iterable
-from itertools import groupby
-from operator import attrgetter
 from pathlib import Path
 
 import battery
@@ -20,7 +18,7 @@ import reactions
 import stored_pictures
 from code_edit import ADDED, REMOVED
 from docutils import nodes
-from exercise import Exercise, all_exercises, chapter_name, load
+from exercise import Exercise, chapter_name, load
 from github_markdown import read_page
 from reader_files import Listing, ReaderFiles
 from regions import piece
@@ -291,14 +289,12 @@ class BlockText:
         return self.exercise_link(load(ROOT / "exercises" / self.page.parent.name / block.argument))
 
     def exercise_link(self, exercise: Exercise) -> str:
-        title = f"Exercise {exercise.number}: {escaped(exercise.title)}"
+        title = f"Exercise {exercise.label}: {escaped(exercise.title)}"
         return f"{self.link(title, exercise.folder / 'exercise.md')} · {exercises.facts(exercise)}"
 
     def exercises(self, _: Block) -> str:
-        return paragraphs(*(
-            paragraphs(f"## Chapter {int(chapter[:2])}: {chapter_name(chapter)}",
-                       bullets(map(self.exercise_link, found)))
-            for chapter, found in groupby(all_exercises(), attrgetter("chapter"))))
+        return paragraphs(*(paragraphs(f"## {title}", bullets(map(self.exercise_link, found)))
+                            for _, title, found in exercises.groups()))
 
     def exercise_help(self, _: Block) -> str:
         exercise = load(self.page.parent)

@@ -20,6 +20,8 @@ from locations import MY
 from own_command import Command
 from program import LIMITS, OURS
 from reports import FORMATS, Report, is_report
+from selection import UsageError as UsageError
+from selection import select, select_exercises
 from system import usable_cores
 
 WARNING = """\
@@ -40,8 +42,12 @@ or a .json file from "Export progress". Every answer is checked again, as the
 tutor checks it; progress.txt is ignored. An exercise is worth 1 point, and a
 level 4 to 8.
 
-What to grade (default: everything; with one of these options, only its list):
-  --exercises LIST        Exercises, ranges or chapters, as in 1.2,2.1-2.4,3
+What to grade (default: --exercises all --levels all):
+  --main-path             The main path; with --exercises 2-4, only in those
+                          chapters
+  --exercises LIST        Exercises, ranges or chapters, as in 4a-4c,2.1-2.4,3;
+                          without --main-path, a chapter or all selects only
+                          from the original 102 (see docs/teaching.md)
   --levels LIST           Own-Raft levels, as in 1-14,16; either list can be all
 
 Own-Raft in another language (default: each student's own_raft.h, raft.py,
@@ -84,10 +90,6 @@ points; 2 wrong arguments; 4 the grader itself failed; 130 interrupted (the
 reports contain the finished results)."""
 
 
-class UsageError(Exception):
-    pass
-
-
 @dataclass(frozen=True)
 class Options:
     folder: Path
@@ -113,27 +115,6 @@ def whole_number(text: str, minimum: int = 1) -> int:
 
 def memory_size(text: str) -> int:
     return whole_number(text, 256) * MB  # with less, correct programs cannot start
-
-
-def select(option: str, lists: Sequence[str], numbers: Sequence[str]) -> set[str]:
-    """The numbers that the lists name. "2" also names 2.1, 2.2 and so on."""
-    def positions(word: str) -> list[int]:
-        found = [index for index, number in enumerate(numbers)
-                 if word in (number, number.split(".")[0], "all")]
-        if not found:
-            raise UsageError(f"{option}: there is no '{word}'; expected numbers or ranges from "
-                             f"{numbers[0]} to {numbers[-1]}, or all")
-        return found
-
-    chosen: set[str] = set()
-    for text in lists:
-        for part in re.split(r"[,\s]+", re.sub(r"\s*[-–]\s*", "-", text).strip(", ")):
-            first, dash, last = part.partition("-")
-            span = numbers[positions(first)[0]:positions(last if dash else first)[-1] + 1]
-            if not span:
-                raise UsageError(f"{option}: the range {part} is backwards; use {last}-{first}")
-            chosen.update(span)
-    return chosen
 
 
 def unused_reports(formats: Sequence[str]) -> list[Report]:
@@ -219,6 +200,7 @@ def parse(arguments: Sequence[str]) -> Options:
     parser = Parser(add_help=False, allow_abbrev=False)
     parser.add_argument("folder", metavar="FOLDER", type=Path)
     parser.add_argument("--exercises", action="append", default=[])
+    parser.add_argument("--main-path", action="store_true")
     parser.add_argument("--levels", action="append", default=[])
     parser.add_argument("--command")
     parser.add_argument("--build")
@@ -237,9 +219,9 @@ def parse(arguments: Sequence[str]) -> Options:
 
     exercises, levels = all_exercises(), all_levels()
     check_folder(given.folder, exercises)
-    if given.exercises or given.levels:
-        chosen = select("--exercises", given.exercises, [one.number for one in exercises])
-        exercises = [exercise for exercise in exercises if exercise.number in chosen]
+    default = ["all"] if given.main_path or not given.levels else []
+    exercises = select_exercises(exercises, given.exercises or default, given.main_path)
+    if given.exercises or given.levels or given.main_path:
         chosen = select("--levels", given.levels, [str(level.number) for level in levels])
         levels = [level for level in levels if str(level.number) in chosen]
     command = choose_command(given.command, given.build, levels)

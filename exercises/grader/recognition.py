@@ -23,6 +23,8 @@ class Work:
     name: str  # of the main file in that folder; empty if --command names none
     starter: str = ""
     number: str = ""  # of an exercise
+    notice: str = ""  # the line that identifies a debugging exercise's file
+    label: str = ""  # of an exercise, such as 4b
 
     @property
     def file(self) -> PurePosixPath:
@@ -62,7 +64,9 @@ class Recognizer:
     def __init__(self, works: Sequence[Work], assigned: Collection[PurePosixPath]) -> None:
         self.works = works
         self.assigned = [work for work in works if work.file in assigned]
-        lines = {work: long_lines(work.starter) for work in works if work.number}
+        # A debugging exercise shares almost all of its lines with an extension of the same file.
+        lines = {work: long_lines(work.starter) for work in works
+                 if work.number and not work.notice}
         uses = Counter(line for found in lines.values() for line in found)
         self.owners = {line: work for work, found in lines.items() for line in found
                        if uses[line] == 1}
@@ -88,10 +92,16 @@ class Recognizer:
                        and (work.number in numbers or work.folder.name in label)]:
             return labeled
         text = text_in(entry)
+        if noticed := [work for work in possible if work.notice and work.notice in text]:
+            return noticed
         if path.suffix == ".h" and OWN_RAFT_CLASS.search(text):
             return [work for work in possible if not work.number]
         votes = Counter(self.owners[line] for line in long_lines(text)
                         if self.owners.get(line) in possible)
         if votes:
             return [work for work in votes if votes[work] == max(votes.values())]
-        return [work for work in named if work in self.assigned]
+        # "4b" may also be a class or a student's ID, so it counts for less than the text.
+        labels = re.findall(r"(?<!\d)\d+[a-z](?![a-z\d])", label.lower())
+        candidates = [work for work in possible if work in self.assigned]
+        return ([work for work in candidates if work.label in labels]
+                or [work for work in named if work in self.assigned])

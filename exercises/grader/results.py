@@ -44,7 +44,7 @@ class Item:
 
 
 def exercise_item(exercise: Exercise) -> Item:
-    return Item(f"exercise {exercise.number}", exercise.title, 1, is_contest=bool(exercise.game))
+    return Item(f"exercise {exercise.label}", exercise.title, 1, is_contest=bool(exercise.game))
 
 
 def level_item(level: Level) -> Item:

@@ -8,6 +8,7 @@ from pathlib import Path, PurePosixPath
 
 from execution import MB
 from exercise import Exercise
+from extension import bug_notice
 from file_names import listing
 from languages import (BY_FILE, KNOWN_FILES, OTHER_LANGUAGE, OWN_RAFT, Detection, Detector,
                        own_raft_work)
@@ -34,7 +35,7 @@ def recognizer_for(exercises: Sequence[Exercise],
     """`assigned` has the files of my/ that are graded. One of them may replace own_raft.h."""
     program = next((file for file in assigned if file.is_relative_to(OWN_RAFT.parent)), OWN_RAFT)
     works = [Work(PurePosixPath(exercise.name), exercise.file,
-                  exercise.starter.read_text(encoding="utf-8"), exercise.number)
+                  exercise.starter.read_text(encoding="utf-8"), exercise.number, exercise.label)
              for exercise in exercises]
     return Recognizer([*works, own_raft_work(program)], assigned)
 

@@ -1,6 +1,7 @@
 """What `./learn exercise` can do, one function a command. Each returns the exit code."""
 
 import difflib
+import re
 import shutil
 import time
 
@@ -9,6 +10,7 @@ from exercise import KINDS, MEDALS, chapter_name, set_aside
 from hints import give_hint, help_with
 from locations import localized
 from look import page, rule, style, width, working, wrapped
+from main_path import main_path, more_exercises, order_after
 from program import CannotTell, known, text_of
 from setting import give_compile_flags, homes_of_types
 from verdict import verdict
@@ -29,16 +31,16 @@ def find(exercises, book, word):
         if not found:
             raise Refused("you have solved every exercise; './learn exercise check' rechecks them")
         return found
-    exact = [e for e in exercises if word in (e.number, e.name, e.folder.name)]
+    exact = [e for e in exercises if word in (e.label, e.number, e.name, e.folder.name)]
     near = exact or [e for e in exercises if word.strip("/") in e.name]
     if not near:
         raise Refused(f"unknown exercise '{word}'{nearest_exercise(word, exercises)}; "
                       "'./learn exercise list' lists them all")
     if len(near) > 1:
-        some = [f"{e.number} ({e.folder.name[3:]})" for e in near[:5]]
+        some = [f"{e.label} ({e.folder.name[3:]})" for e in near[:5]]
         raise Refused(f"'{word}' matches several exercises: " + ", ".join(some)
                       + (f" and {len(near) - 5} more" if len(near) > 5 else "")
-                      + "; give the exercise's number")
+                      + "; give the exercise's label or number")
     return near[0]
 
 
@@ -53,9 +55,11 @@ def nearest_exercise(word, exercises):
     names = {e.folder.name[3:]: e for e in exercises}
     near = difflib.get_close_matches(word.split("/")[-1].lower(), names, 1, 0.5)
     if near:
-        return f" (did you mean {names[near[0]].number}, {near[0]}?)"
-    numbers = [e.number for e in exercises if e.number.split(".")[0] == word.split(".")[0]]
-    return f" (chapter {word.split('.')[0]} has {numbers[0]} to {numbers[-1]})" if numbers else ""
+        return f" (did you mean {names[near[0]].label}, {near[0]}?)"
+    chapter = re.split(r"\D", word)[0]
+    own = [e for e in exercises if e.number.split(".")[0] == chapter]
+    valid = [e.number for e in own] if "." in word else [e.label for e in main_path(own)]
+    return f" (chapter {chapter} has {valid[0]} to {valid[-1]})" if valid else ""
 
 
 def current(exercises, book):
@@ -71,14 +75,18 @@ def current(exercises, book):
 
 def list_all(exercises, book, _word):
     now = current(exercises, book)
-    done = count_solved(exercises, book)
-    print(style(f"{done} of {len(exercises)} exercises solved.", "bold"))
-    for chapter in chapters_of(exercises):
-        print("\n" + rule(chapter_title(chapter)))
-        for e in (e for e in exercises if e.chapter == chapter):
+    print(style(progress_line(exercises, book), "bold"))
+    path = main_path(exercises)
+    groups = {chapter_title(chapter): [e for e in path if e.chapter == chapter]
+              for chapter in chapters_of(path)}
+    if more := more_exercises(exercises):
+        groups["More exercises"] = more
+    for title, group in groups.items():
+        print("\n" + rule(title))
+        for e in group:
             print(line_of(e, book.of(e), e is now))
     if now:
-        print("\n" + wrapped(f"▸ {now.number} is next. Run './learn exercise start' to see the "
+        print("\n" + wrapped(f"▸ {now.label} is next. Run './learn exercise start' to see the "
                              "task, or './learn exercise watch' to check it every time you save."))
     print("\n" + own_raft.line_in_list(book))
     return 0
@@ -98,14 +106,15 @@ def line_of(exercise, progress, is_next):
     title = exercise.title + (f" ({medal})" if medal else "")
     title = title if len(title) <= room else title[:room - 1].rstrip() + "…"
     gap = " " * (room + 1 - len(title))
-    return (f" {mark} {exercise.number:<5} " + (style(title, "bold") if is_next else title) + gap
+    return (f" {mark} {exercise.label:<5} " + (style(title, "bold") if is_next else title) + gap
             + style(right, "dim"))
 
 
 def show(exercise, keys=False):
-    print(rule(f"{exercise.number}  {exercise.title}"))
+    print(rule(f"{exercise.label}  {exercise.title}"))
     print(style(wrapped(f"{exercise.kind}: {KINDS[exercise.kind]}"), "dim"))
     taught = f"see chapter {int(exercise.chapter[:2])}, \"{exercise.section}\""
+    taught += f"; also numbered {exercise.number}" if exercise.step else ""
     print(style(wrapped(f"Difficulty {exercise.difficulty}; about {exercise.minutes} minutes; "
                         f"{taught}"), "dim"))
     print("\n" + page(exercise.goal()))
@@ -117,7 +126,7 @@ def show(exercise, keys=False):
     if keys:
         print(f"\nEdit   {file}\nThe tutor checks the file every time you save it.")
     else:
-        command = localized(f"./learn exercise run {exercise.number}")
+        command = localized(f"./learn exercise run {exercise.label}")
         print(f"\nEdit   {file}\nCheck  {command}     (or: watch, hint, reset)")
 
 
@@ -146,13 +155,15 @@ def next_one(exercises, book, word):
     """Goes on, also from one that is not solved."""
     last = next((e for e in exercises if e.name == book.now), None)
     after = following(exercises, book, last)
-    return start(exercises, book, word or (after.number if after else ""))
+    return start(exercises, book, word or (after.label if after else ""))
 
 
 def copy_starter(exercise):
     """Gives the reader a copy, unless there is one."""
     give_compile_flags()
     exercise.mine.parent.mkdir(parents=True, exist_ok=True)
+    if exercise.kind == "debug" and not exercise.mine.exists():
+        exercise.mine.write_text(exercise.starter_text(), encoding="utf-8")
     for name, file in exercise.starter_files.items():
         if not (exercise.mine.parent / name).exists():
             shutil.copyfile(file, exercise.mine.parent / name)
@@ -174,15 +185,15 @@ def attempt(exercise, book, exercises, keys=False, sanitize=False):
     took = style(f"{time.monotonic() - began:.1f} s", "dim")
     remember(exercise, found.failed)
     if not found.solved:
-        print(style("Not yet.", "red", "bold"), f"{exercise.number} {exercise.title}", took)
+        print(style("Not yet.", "red", "bold"), f"{exercise.label} {exercise.title}", took)
         print("\n" + found.says)
-        command = "press h" if keys else f"run './learn exercise hint {exercise.number}'"
+        command = "press h" if keys else f"run './learn exercise hint {exercise.label}'"
         print("\n" + style(localized(f"For a hint, {command}."), "dim"))
         return False
     was_done = is_done(exercise, book)
     book.solved(exercise, found.score)
     print(style(f"{found.medal.capitalize()}." if found.medal else "Solved.", "green", "bold"),
-          f"{exercise.number} {exercise.title}", took)
+          f"{exercise.label} {exercise.title}", took)
     if found.says:
         print("\n" + found.says)
     if found.score and book.of(exercise).best > found.score:
@@ -209,34 +220,42 @@ def is_done(exercise, book):
 
 
 def what_next(exercise, book, exercises, keys):
-    text = f"{count_solved(exercises, book)} of {len(exercises)} exercises solved. "
+    text = progress_line(exercises, book) + " "
     if exercise.kind not in ("read", "break"):
-        command = "Press d" if keys else f"Run './learn exercise diff {exercise.number}'"
+        command = "Press d" if keys else f"Run './learn exercise diff {exercise.label}'"
         text += f"{command} to compare your solution with the book's. "
     after = following(exercises, book, exercise)
     if not after:
         return page(text + "You have finished them all.")
-    command = "press n" if keys else f"run './learn exercise start {after.number}'"
-    return page(text) + "\n" + wrapped(f"Next: {after.number} {after.title} ({command}).")
+    command = "press n" if keys else f"run './learn exercise start {after.label}'"
+    return page(text) + "\n" + wrapped(f"Next: {after.label} {after.title} ({command}).")
 
 
 def count_solved(exercises, book):
     return sum(bool(book.of(e).solved) for e in exercises)
 
 
+def progress_line(exercises, book):
+    path = main_path(exercises)
+    return (f"{count_solved(exercises, book)} of {len(exercises)} exercises solved. "
+            f"Main path: {count_solved(path, book)} of {len(path)}.")
+
+
 def following(exercises, book, exercise):
-    """The next one that is not solved, in the order of the book, and then from its beginning. None
-    comes before the first, and after the last."""
-    behind = exercises[exercises.index(exercise) + 1:] if exercise else []
-    return next((e for e in behind + exercises if not book.of(e).solved), None)
+    """The next unsolved exercise, or None if all are solved."""
+    return next((e for e in order_after(exercises, exercise) if not book.of(e).solved), None)
 
 
 def hint(exercises, book, word):
     exercise = find(exercises, book, word)
     failed = exercise.failed.read_text(encoding="utf-8") if exercise.failed.exists() else ""
-    help_with(failed, exercise.helps)
-    return give_hint(book, exercise, f"{exercise.number} {exercise.title}",
-                     f"Run './learn exercise solution {exercise.number}' to see the solution.")
+    give_hint(book, exercise, f"{exercise.label} {exercise.title}",
+              f"Run './learn exercise solution {exercise.label}' to see the solution.")
+    # A test's advice often names the fix, which is too much for a first hint.
+    if book.of(exercise).hints > 1 and failed in exercise.helps:
+        print("\nThe test that failed: ", end="")
+        help_with(failed, exercise.helps)
+    return 0
 
 
 def solution(exercises, book, word):
@@ -245,11 +264,11 @@ def solution(exercises, book, word):
     if not is_done(exercise, book) and not progress.solution_seen:
         book.change(exercise, solution_seen=True)
         goal = "won gold in" if exercise.game else "solved"
-        print(wrapped(f"You haven't {goal} exercise {exercise.number} yet. Repeat this command to "
-                      f"see the solution anyway, or run './learn exercise hint {exercise.number}' "
+        print(wrapped(f"You haven't {goal} exercise {exercise.label} yet. Repeat this command to "
+                      f"see the solution anyway, or run './learn exercise hint {exercise.label}' "
                       "for a hint."))
         return 1
-    print(rule(f"{exercise.number}  {exercise.title}: the book's solution") + "\n")
+    print(rule(f"{exercise.label}  {exercise.title}: the book's solution") + "\n")
     print(exercise.solution.read_text(encoding="utf-8").rstrip())
     print("\n" + page(exercise.text("discussion.md")))
     return 0
@@ -258,10 +277,10 @@ def solution(exercises, book, word):
 def diff(exercises, book, word):
     exercise = find(exercises, book, word or last_solved(exercises, book))
     if not is_done(exercise, book) and not book.of(exercise).solution_seen:
-        raise Refused(f"finish {exercise.number} first, because the diff would reveal the solution")
+        raise Refused(f"finish {exercise.label} first, because the diff would reveal the solution")
     mine = text_of(exercise.mine).splitlines()
     books = exercise.solved_text().splitlines()
-    lines = list(difflib.unified_diff(mine, books, f"your solution to {exercise.number}",
+    lines = list(difflib.unified_diff(mine, books, f"your solution to {exercise.label}",
                                       "the book's solution", lineterm="", n=2))
     for line in lines:
         colour = {"+": "green", "-": "red", "@": "blue"}.get(line[:1])
@@ -276,26 +295,26 @@ def last_solved(exercises, book):
     if not solved:
         raise Refused("you haven't solved an exercise yet, so there is nothing to compare")
     last = next((e for e in solved if e.name == book.now), None)
-    return (last or max(solved, key=lambda e: book.of(e).solved)).number
+    return (last or max(solved, key=lambda e: book.of(e).solved)).label
 
 
 def reset(exercises, book, word):
     """Begins an exercise anew. What the reader wrote is kept beside it."""
     if not word:
-        raise Refused("'reset' needs an exercise, as in './learn exercise reset 2.2'")
+        raise Refused("'reset' needs an exercise, as in './learn exercise reset 2b'")
     exercise = find(exercises, book, word)
     if exercise.mine.exists():
         print(f"Your previous file was saved as {known(set_aside(exercise.mine))}")
     book.forget(exercise)
     remember(exercise, "")
     copy_starter(exercise)
-    print(f"Exercise {exercise.number} was reset. Edit {known(exercise.mine)}")
+    print(f"Exercise {exercise.label} was reset. Edit {known(exercise.mine)}")
     return 0
 
 
 def check(exercises, book, _word):
     """Tries everything that has been started, also the reader's own Raft."""
-    begun = [e for e in exercises if e.mine.exists()]
+    begun = [e for e in order_after(exercises, None) if e.mine.exists()]
     has_own_raft = own_raft.is_started()
     if not begun and not has_own_raft:
         raise Refused("you haven't started an exercise yet; run './learn exercise start'")
@@ -310,7 +329,7 @@ def check(exercises, book, _word):
         if solved:
             book.solved(exercise, found.score)
         bad += not solved
-        print(f" {style('✓', 'green') if solved else style('✗', 'red')} {exercise.number:<5} "
+        print(f" {style('✓', 'green') if solved else style('✗', 'red')} {exercise.label:<5} "
               f"{exercise.title}", flush=True)
     in_all = len(begun)
     if has_own_raft:

@@ -14,7 +14,8 @@
       test.cpp          where the reader writes C++: for the kind "build", and a hunt in a header
 
 An exercise with `extends` has no starter/. Its starter is `file` in that version of code/plain/,
-and its solution is a diff of that file, such as solution/raft.h.diff.
+and its solution is a diff of that file, such as solution/raft.h.diff. For the kind "debug", the
+reader gets that file with the diff undone, and run.raft replays the symptom.
 
 The reader works on a copy in my/, which git ignores, so that nothing that is updated here ever
 touches it. Beside it, .failed holds the title of the test that failed last.
@@ -25,7 +26,7 @@ import tomllib
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from extension import patched, program_files
+from extension import bug_notice, patched, program_files, unpatched
 from locations import MY, ROOT
 from shared_files import locked
 
@@ -33,8 +34,9 @@ EXERCISES = ROOT / "exercises"
 
 KINDS = {
     "build": "write C++ code that passes the exercise's tests",
+    "debug": "find and fix a bug in the chapter's program",
     "hunt": "write a test case that fails on buggy code and passes on correct code",
-    "read": "study a run and answer questions about it",
+    "read": "answer questions about logs, a run or a history",
     "break": "predict what goes wrong when a rule is disabled",
     "scenario": "write a scenario that drives the cluster into a given state",
     "score": "inject faults to keep the cluster without a leader",
@@ -59,12 +61,14 @@ class Exercise:
     minutes: int
     section: str             # of the chapter, in its words
     file: str                # what the reader edits
+    step: str = ""           # its letter on the chapter's main path, such as "b" for 4b
     extends: str = ""        # of build: the version of the plain database, such as "storage"
     clauses: tuple = ()
     fails: str = ""          # what the verdict on the starter says, for the tests
     helps: dict = field(default_factory=dict)     # of build: a test's title, what helps there
     bug: str = ""            # of a hunt: the known bug
     node: str = "raft"       # of a hunt: the right node; of a scenario: the node it runs on
+    old_node: str = ""       # of a scenario: an earlier release's node, which is still accepted
     scenario: str = ""       # of read, break and build: the run, in the folder or below the top
     without: str = ""        # of break, perhaps of a scenario: the rule that is left out
     breaks: str = ""         # of break: the invariant that breaks then
@@ -91,6 +95,11 @@ class Exercise:
     def number(self):
         """E.g. 2.2: the chapter's number, and the exercise's in it."""
         return f"{int(self.chapter[:2])}.{int(self.folder.name[:2])}"
+
+    @property
+    def label(self) -> str:
+        """The name that readers see: 4b on the main path, and otherwise the number."""
+        return f"{int(self.chapter[:2])}{self.step}" if self.step else self.number
 
     @property
     def in_cpp(self):
@@ -127,11 +136,22 @@ class Exercise:
     def solution(self):
         return self.folder / "solution" / (self.file + (".diff" if self.extends else ""))
 
+    def starter_text(self) -> str:
+        """The reader's file at the start."""
+        text = self.starter.read_text(encoding="utf-8")
+        if self.kind != "debug":
+            return text
+        try:
+            fix = self.solution.read_text(encoding="utf-8")
+            return bug_notice(self.name) + unpatched(text, fix)
+        except ValueError as problem:
+            raise BadExercise(f"{self.solution}: {problem}")
+
     def solved_text(self):
         """The reader's file as the book's solution has it."""
         text = self.solution.read_text(encoding="utf-8")
         try:
-            return patched(self.starter.read_text(encoding="utf-8"), text) if self.extends else text
+            return patched(self.starter_text(), text) if self.extends else text
         except ValueError as problem:
             raise BadExercise(f"{self.solution}: {problem}")
 
@@ -178,7 +198,7 @@ class Exercise:
         if self.kind == "scenario":
             return {**facts, "node": self.node, "forbidden": self.forbidden,
                     "liar": self.liar, "condition": self.condition, "servers": self.servers,
-                    "disks_may_lie": self.disks_may_lie}
+                    "disks_may_lie": self.disks_may_lie, "old_node": self.old_node}
         facts |= {"replies": self.replies, "sheet": self.starter.read_text(encoding="utf-8"),
                   "solution": self.solution.read_text(encoding="utf-8")}
         if (self.folder / "old-questions.txt").exists():
@@ -222,7 +242,7 @@ def load(folder):
 
 
 def all_exercises(where=EXERCISES):
-    """All exercises, in the order of the book."""
+    """All exercises, in the order of their numbers."""
     files = sorted(where.glob("[0-9][0-9]-*/[0-9][0-9]-*/exercise.toml"))
     return [load(file.parent) for file in files]
 

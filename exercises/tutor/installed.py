@@ -33,7 +33,7 @@ def usage(text: str) -> str:
     text = "\n".join(line for line in text.splitlines()
                      if "--sanitize" not in line and "own_raft.h" not in line)
     text = text.replace("the same for", "create the starter file for")
-    text = text.replace("; cpp switches back", "").replace("start 2.2", "start 2.3")
+    text = text.replace("; cpp switches back", "")
     return localized(text) + (
         "\nSet RAFT_EXERCISES_DIR to keep your files elsewhere. The exercises in C++ need\n"
         "a compiler and the book's source repository.")

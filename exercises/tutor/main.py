@@ -5,11 +5,12 @@ Work through the book's exercises in the terminal.
 
 Commands:
   list          List the exercises and your progress (the default)
-  start         Show the task and create the file that you edit
+  start         Show the task and create the file that you edit; for C++,
+                --mine[=FOLDER] extends a copy of your own program
   run           Check your work once; for C++, --sanitize adds the sanitizers
   watch         Check your work every time you save
   hint          Show the next of three hints
-  next          Start the next unsolved exercise
+  next          Start the next unsolved exercise on the main path
   solution      Show the book's solution; ask twice if you haven't solved it
   diff          Compare your solution with the book's
   reset         Start over, keeping a backup of your file
@@ -17,11 +18,12 @@ Commands:
   import FILE   Import progress that you exported from the Exercises page
   export FILE   Export your progress, to import on the Exercises page
 
-EXERCISE is a number (2.2) or part of a directory name (split-vote). The default
-is the exercise you last worked on, or the next one if that is solved.
+EXERCISE is a label on the main path (2b), a number (2.3) or part of a directory
+name (split-vote). The default is the exercise you last worked on, or the next
+one if that is solved.
 
 Examples:
-  ./learn exercise start 2.2
+  ./learn exercise start 2b
   ./learn exercise watch
   ./learn exercise start own-raft     Write a complete Raft, in any language
   ./learn exercise own-raft --help    Show the options for that exercise
@@ -42,6 +44,7 @@ import carried  # noqa: E402
 import commands  # noqa: E402
 import installed  # noqa: E402
 import own_command  # noqa: E402
+import own_program  # noqa: E402
 import own_raft  # noqa: E402
 import watch  # noqa: E402
 from exercise import BadExercise, all_exercises  # noqa: E402
@@ -110,6 +113,7 @@ def perform(words):
         print(book.complaint(), file=sys.stderr)
     if rest[:1] == [own_raft.WHOLE.name]:
         return of_own_raft(name, book, rest[1:])
+    mine, rest = own_program.split_option(name, rest)
     how = {"sanitize": True} if name == "run" and CAREFUL in rest else {}
     rest = [word for word in rest if not (how and word == CAREFUL)]
     surplus = rest if name in ALONE else rest[1:]
@@ -118,6 +122,10 @@ def perform(words):
                  "takes one file" if name in WITH_FILE else "takes one exercise")
         raise commands.Refused(f"unexpected '{' '.join(surplus)}': '{name}' {takes}")
     word = rest[0] if rest else ""
+    if mine and INSTALLED:
+        raise commands.Refused("--mine is for the exercises in C++, which need a checkout")
+    if mine:
+        own_program.copy(commands.find(exercises, book, word), mine)
     if INSTALLED and name not in WITH_FILE:
         return without_compiler(name, exercises, book, word)
     return COMMANDS[name](exercises, book, word, **how)
@@ -126,7 +134,7 @@ def perform(words):
 def without_compiler(name, exercises, book, word):
     """Runs the command on the exercises that an installed tutor can check."""
     if word and (named := commands.find(exercises, book, word)).in_cpp:
-        raise commands.Refused(installed.needs_compiler(named.number))
+        raise commands.Refused(installed.needs_compiler(named.label))
     code = COMMANDS[name](installed.available(exercises), book, word)
     if name == "list":
         print("\n" + wrapped(installed.note_on_omitted(exercises)))
@@ -134,7 +142,7 @@ def without_compiler(name, exercises, book, word):
 
 
 def names_one(word, exercises):
-    return word == own_raft.WHOLE.name or any(word in (e.number, e.name, e.folder.name,
+    return word == own_raft.WHOLE.name or any(word in (e.label, e.number, e.name, e.folder.name,
                                                        e.folder.name[3:]) for e in exercises)
 
 

@@ -2,6 +2,7 @@
 to read it."""
 
 import re
+from pathlib import Path
 
 from locations import INSTALLED, MY, ROOT
 
@@ -23,12 +24,26 @@ def give_compile_flags():
         file.write_text(text, encoding="utf-8")
 
 
+def included_headers(file: Path) -> set[Path]:
+    """The headers in code/ that a file includes, directly or not. Others may reuse a name."""
+    found: set[Path] = set()
+    pending = [file]
+    while pending:
+        text = pending.pop().read_text(encoding="utf-8")
+        for name in re.findall(r'^#include "(.+)"', text, re.MULTILINE):
+            for header in (CODE / name, ROOT / "exercises/tutor" / name):
+                if header.exists() and header not in found:
+                    found.add(header)
+                    pending.append(header)
+    return {header for header in found if header.is_relative_to(CODE)}
+
+
 def homes_of_types(file):
     """Of the names of the house that a file uses, those in each header: {header: names}."""
     text = file.read_text(encoding="utf-8")
     names = set(re.findall(r"\braft::(?:(?:storage|store)::)?(\w+)\b(?!;)", text))
     homes = {}
-    for header in sorted(CODE.rglob("*.h")):
+    for header in sorted(included_headers(file)):
         if not names:
             break
         text = header.read_text(encoding="utf-8")

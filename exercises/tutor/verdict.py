@@ -6,6 +6,7 @@ import signal
 import tempfile
 from pathlib import Path
 
+import chapter_tests
 import crashes
 import game
 from exercise import ROOT
@@ -22,7 +23,7 @@ def verdict(exercise, file=None, sanitize=False):
     file = file or exercise.mine
     if not file.exists():
         raise CannotTell(f"{known(file)} doesn't exist; create it with "
-                         f"'./learn exercise start {exercise.number}'")
+                         f"'./learn exercise start {exercise.label}'")
     if exercise.in_cpp:
         return build(exercise, file, sanitize)
     return KINDS[exercise.kind](exercise, file)
@@ -51,8 +52,12 @@ def build(exercise, file, sanitize=False):
     says = [tests_told(done.report), ended_early(done), crash,
             prints_told(done.printed, known(program)), warnings_in(lasting(compiler, target))]
     if ended_early(done):
-        says.append(to_look_closer(program, f"./learn exercise run {exercise.number}", sanitize))
-    return Verdict(tests_passed(done), "\n\n".join(filter(None, says)),
+        says.append(to_look_closer(program, f"./learn exercise run {exercise.label}", sanitize))
+    solved = tests_passed(done)
+    if solved and exercise.kind == "debug":
+        chapter = chapter_tests.check(exercise, file.parent)
+        solved, says[0] = chapter.solved, f"{says[0]}\n{chapter.says}"
+    return Verdict(solved, "\n\n".join(filter(None, says)),
                    failed=failed_test(done.report))
 
 
@@ -205,7 +210,7 @@ def ask_the_judge(exercise, mine, name, run=perform):
     if done.looped:
         return {"solved": False, "remarks": [{"kind": "text", "says": TOO_SLOW, "under": []}]}
     if done.code != 0:
-        raise CannotTell(f"the checker failed on exercise {exercise.number}:\n{done.printed.text}")
+        raise CannotTell(f"the checker failed on exercise {exercise.label}:\n{done.printed.text}")
     return json.loads(done.printed.text)
 
 

@@ -16,7 +16,11 @@ std::expected<const NodeType*, std::string> chosen_node(const NodeChoice& choice
     std::vector<std::string> rules;
     std::istringstream names(choice.without);
     for (std::string rule; std::getline(names, rule, ',');) rules.push_back(rule);
-    return find_node_variant(choice.node.empty() ? otherwise : choice.node, rules);
+    auto found = find_node_variant(choice.node.empty() ? otherwise : choice.node, rules);
+    if (found || !choice.node.empty() || plain_source(otherwise).empty()) return found;
+    // Released commands name the library's rules for scenarios that now use a plain node.
+    const auto library = find_node_variant(otherwise.substr(otherwise.find('-') + 1), rules);
+    return library ? library : found;
   }
   if (!choice.without.empty()) {
     return std::unexpected("--bug cannot be combined with --without; remove one of them");
