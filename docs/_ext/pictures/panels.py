@@ -18,6 +18,7 @@ from pictures.timeline import Timeline
 FORMS: dict[str, type[Form]] = {"logs": LogPanel, "messages": SpaceTime, "timeline": Timeline,
                                 "clients": ClientIntervals, "links": Links}
 LETTER_WIDTH, COLUMN_GAP = 40, 16
+OWN_LETTER = re.compile(r"(\([A-Za-z]\)) (.*)", re.DOTALL)
 
 
 def drawn(lines: Sequence[str], recorder: Recorder) -> str:
@@ -86,17 +87,19 @@ def extent(form: Form) -> tuple[float, float]:
 
 
 def letter(form: Form, lettered: list[Form]) -> str:
-    if len(lettered) < 2 or form not in lettered:
+    if len(lettered) < 2 or form not in lettered or OWN_LETTER.match(form.title):
         return ""
     return f"({chr(ord('a') + lettered.index(form))})"
 
 
 def draw_title(form: Form, prefix: str, top: float) -> float:
     left, right = extent(form)
+    own = OWN_LETTER.match(form.title)
+    prefix, title = own.groups() if own else (prefix, form.title)
     if prefix:
         form.canvas.paragraph(left, top, prefix, right, bold=True)
         left += LETTER_WIDTH
-    return form.canvas.paragraph(left, top, form.title, right - left) + 4
+    return form.canvas.paragraph(left, top, title, right - left) + 4
 
 
 def draw_notes(form: Form, top: float) -> float:
