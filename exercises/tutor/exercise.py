@@ -27,6 +27,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from extension import bug_notice, patched, program_files, unpatched
+from figure_text import figure_as_text
 from locations import MY, ROOT
 from shared_files import locked
 
@@ -180,14 +181,15 @@ class Exercise:
 
     def goal(self):
         """The page without its heading and the directive that adds hints and solution. A run that
-        the book shows as a picture is named by the command that shows it here."""
+        the book shows as a picture becomes text, and the command that replays it."""
         lines = HELP.split(self.text("exercise.md"))[0].splitlines()
         return SCENARIO.sub(self.command, "\n".join(lines[1:]).strip())
 
     def command(self, found):
         named = found[1] or found[2]
         path = named[1:] if named.startswith("/") else f"exercises/{self.name}/{named}"
-        return f"```text\n./learn run {path} --transcript\n```"
+        return (figure_as_text(found[0])
+                + f"To see every event of the run:\n\n```text\n./learn run {path} --transcript\n```")
 
     def for_the_judge(self, file):
         """Its facts, and the texts that it is judged by, as code/tutor/judge.h reads them. `file`
