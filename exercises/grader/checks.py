@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 import battery
+import chapter_tests
 import verdict
 from battery import Level
 from escaping import multiline
@@ -154,6 +155,13 @@ class Checker:
             raise CannotTell(f"the simulator ended with code {done.code}: {done.printed.shown()}")
         return done
 
+    def verify(self, command: Sequence[str | Path]) -> Done:
+        """Runs a chapter's tests, which compile the program and limit each test themselves."""
+        execution = self.run(command, self.budget.for_compiler())
+        if execution.done.code < 0 and (limit := execution.exceeded_limit(False)):
+            raise Failure(limit[0], f"In the chapter's tests, your program {limit[1]}.")
+        return execution.done
+
     def text_exercise(self, exercise: Exercise) -> Result:
         item = exercise_item(exercise)
         file = self.workspace / "my" / exercise.name / exercise.file
@@ -172,6 +180,11 @@ class Checker:
         item = exercise_item(exercise)
         try:
             execution = self.run([self.compile(recipe)], self.budget.for_tests())
+            if exercise.kind == "debug" and verdict.tests_passed(execution.done):
+                folder = self.workspace / "my" / exercise.name
+                chapter = chapter_tests.check(exercise, folder, self.verify)
+                if not chapter.solved:
+                    raise Failure(Status.FAILED, chapter.says)
         except Failure as failure:
             return self.result(item, failure.status, str(failure))
         done = execution.done

@@ -23,8 +23,8 @@ class Work:
     name: str  # of the main file in that folder; empty if --command names none
     starter: str = ""
     number: str = ""  # of an exercise
-    notice: str = ""  # the line that identifies a debugging exercise's file
     label: str = ""  # of an exercise, such as 4b
+    notice: str = ""  # the line that identifies a debugging exercise's file
 
     @property
     def file(self) -> PurePosixPath:

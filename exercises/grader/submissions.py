@@ -35,7 +35,8 @@ def recognizer_for(exercises: Sequence[Exercise],
     """`assigned` has the files of my/ that are graded. One of them may replace own_raft.h."""
     program = next((file for file in assigned if file.is_relative_to(OWN_RAFT.parent)), OWN_RAFT)
     works = [Work(PurePosixPath(exercise.name), exercise.file,
-                  exercise.starter.read_text(encoding="utf-8"), exercise.number, exercise.label)
+                  exercise.starter_text(), exercise.number, exercise.label,
+                  bug_notice(exercise.name).strip() if exercise.kind == "debug" else "")
              for exercise in exercises]
     return Recognizer([*works, own_raft_work(program)], assigned)
 

@@ -1,7 +1,7 @@
-"""Support for exercises that extend the plain database.
+"""Support for exercises that extend or debug the plain program.
 
 The starter is a file in code/plain/ and the solution is a diff, so a fix to the plain program
-reaches both.
+reaches both. A debugging exercise has them the other way around: its diff leads to that file.
 """
 
 import re
@@ -13,11 +13,11 @@ FORWARD = re.compile(r'^#include "(\.\./[^"]+)"', re.MULTILINE)
 def program_files(version: Path) -> dict[str, Path]:
     """The source files of a version by name, with each forwarding file replaced by its target."""
     def target(file: Path) -> Path:
-        forward = FORWARD.search(file.read_text(encoding="utf-8"))
+        forward = FORWARD.search(file.read_text(encoding="utf-8", errors="replace"))
         return target(file.parent / forward[1]) if forward else file
 
     return {file.name: target(file) for file in sorted(version.iterdir())
-            if file.suffix in (".h", ".cpp")}
+            if file.suffix in (".h", ".cpp") and file.is_file()}
 
 
 def patched(text: str, diff: str) -> str:
@@ -31,3 +31,14 @@ def patched(text: str, diff: str) -> str:
             raise ValueError(f"these lines must occur exactly once in the starter:{old}")
         text = text.replace(old, new)
     return text
+
+
+def unpatched(text: str, diff: str) -> str:
+    """Undoes a unified diff."""
+    opposite = {"+": "-", "-": "+"}
+    return patched(text, re.sub(r"^[+-]", lambda sign: opposite[sign[0]], diff, flags=re.MULTILINE))
+
+
+def bug_notice(name: str) -> str:
+    """The first line of a debugging exercise's file. The grader recognizes the file by it."""
+    return f"// The bug of the exercise {name} is in this file.\n"

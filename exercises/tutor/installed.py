@@ -31,7 +31,7 @@ def usage(text: str) -> str:
     """The tutor's help, or that of own-raft, without the parts for C++."""
     text = text.replace("; for C++, --sanitize adds the sanitizers", "")
     text = "\n".join(line for line in text.splitlines()
-                     if "--sanitize" not in line and "own_raft.h" not in line)
+                     if not any(word in line for word in ("--sanitize", "--mine", "own_raft.h")))
     text = text.replace("the same for", "create the starter file for")
     text = text.replace("; cpp switches back", "")
     return localized(text) + (

@@ -5,8 +5,8 @@ Work through the book's exercises in the terminal.
 
 Commands:
   list          List the exercises and your progress (the default)
-  start         Show the task and create the file that you edit; for C++,
-                --mine[=FOLDER] extends a copy of your own program
+  start         Show the task and create the file that you edit
+                (--mine[=FOLDER] extends a copy of your own program)
   run           Check your work once; for C++, --sanitize adds the sanitizers
   watch         Check your work every time you save
   hint          Show the next of three hints

@@ -22,6 +22,7 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parents[1] / "exercises/tutor"))
 
+import chapter_tests  # noqa: E402
 import program  # noqa: E402
 import verdict  # noqa: E402
 from exercise import Exercise, all_exercises  # noqa: E402
@@ -65,6 +66,9 @@ def grade_code(sample: Sample, programs: Path, scratch: Path) -> Grade:
     complaint = done.report.partition("✗ ")[2]
     if verdict.failed_test(done.report) != complaint.partition("\n")[0]:
         sys.exit(f"{sample.name}: the tutor would give the hint for another test\n{done.report}")
+    if done.code == 0 and sample.exercise.kind == "debug":
+        chapter = chapter_tests.check(sample.exercise, programs / "answers" / sample.name)
+        return Grade(chapter.solved, chapter.says)
     return Grade(done.code == 0, complaint)
 
 
@@ -112,7 +116,10 @@ def check(group: str, programs: Path) -> int:
 
 def write_header(name: str, file: Path) -> int:
     solutions = [Sample(f"{exercise.target}-solution", exercise) for exercise in all_exercises()]
-    source = next(one for one in load_samples("code") + solutions if one.name == name).source()
+    starters = [Sample(f"{exercise.target}-starter", exercise, text=exercise.starter_text())
+                for exercise in all_exercises() if exercise.kind == "debug"]
+    samples = load_samples("code") + solutions + starters
+    source = next(one for one in samples if one.name == name).source()
     # An unchanged header keeps its timestamp, so editing one sample rebuilds only one program.
     if not file.exists() or file.read_text(encoding="utf-8") != source:
         file.parent.mkdir(parents=True, exist_ok=True)

@@ -78,7 +78,7 @@ def measured(exercise):
     fresh = f"\n{comment}{time.time_ns()}\n"
     watch = Watch(exercise)
     try:
-        for text in (exercise.starter.read_text(encoding="utf-8"), exercise.solved_text()):
+        for text in (exercise.starter_text(), exercise.solved_text()):
             yield watch.save(exercise.mine, text + fresh)
     finally:
         watch.close()

@@ -26,7 +26,7 @@ def solutions(*numbers):
 
 
 def starters(*numbers):
-    return {path_of(number): EXERCISES[number].starter.read_bytes() for number in numbers}
+    return {path_of(number): EXERCISES[number].starter_text().encode() for number in numbers}
 
 
 def inside(folder, files):
