@@ -27,7 +27,7 @@ CACHE = tempfile.TemporaryDirectory()
 WRONG_RESULT = "06-cluster/wrong-result"
 LOST_WRITE = "06-cluster/clients-lose-a-write"
 POORLY_CONNECTED = "10-availability/two-that-hear-badly"
-PAGES = [*ROOT.glob("chapters/*/chapter.md"), ROOT / "README.md",
+PAGES = [*ROOT.glob("chapters/*/chapter.md"), ROOT / "README.md", ROOT / "docs/membership-proof.md",
          *(ROOT / f"docs/{name}.md" for name in ("preface", "five-minutes", "paxos", "further"))]
 
 
@@ -117,6 +117,19 @@ class Forms(unittest.TestCase):
         request = Item({"msg": 1, "t": 1}, "A", "B", 1, 2, "")
         reply = Item({"msg": 2, "t": 2}, "B", "A", 3, 4, "")
         self.assertEqual([row.item for row in arranged([request, reply], [])], [request, reply])
+
+    def test_a_lost_message_is_drawn_when_it_is_sent(self):
+        lost = Item({"msg": 1, "t": 1}, "A", "B", 1, 3, "", fate="lost")
+        event = Item({"t": 2}, "B", "", 2, 2, "")
+        self.assertEqual([row.item for row in arranged([lost, event], [])], [lost, event])
+
+    def test_a_delayed_copy_of_a_request_is_in_flight(self):
+        run, adds = "09-clients/delayed-duplicate", "[S1 appends*add]"
+        panel = f'messages; servers S1; client "Client" {adds}'
+        self.assertNotIn("in flight", words(panel, run))
+        self.assertIn("in flight", words(f"{panel}; copy {adds}#1 {adds}#3", run))
+        with self.assertRaisesRegex(ScriptError, "a later copy"):
+            drawn(f"{panel}; copy {adds}#1 {adds}#2", run)
 
     def test_a_timeline_is_to_scale(self):
         ticks = {text: middle(box) for text, box in labels("timeline from 0ms to 120ms")}

@@ -44,7 +44,7 @@ def keeps_order(row: Row, others: Sequence[Row]) -> bool:
 
 def arranged(items: Sequence[Item], crossings: Sequence[tuple[Item, Item]]) -> list[Row]:
     """A message starts with two rows. They become one, at its arrival or else at its departure,
-    if that changes the order on no lane."""
+    if that changes the order on no lane. A lost message has no arrival to wait for."""
     rows = {item: [Row(item, item.start)] if item.start == item.end else
             [Row(item, item.start, arrives=False), Row(item, item.end, departs=False)]
             for item in items if not any(item in pair for pair in crossings)}
@@ -56,7 +56,7 @@ def arranged(items: Sequence[Item], crossings: Sequence[tuple[Item, Item]]) -> l
 
     by_departure = sorted(rows, key=lambda item: item.start)
     for item in reversed(by_departure):
-        join(item, item.end)
+        join(item, item.start if item.fate == "lost" else item.end)
     for item in by_departure:
         join(item, item.start)
     return in_order([*(row for own in rows.values() for row in own),

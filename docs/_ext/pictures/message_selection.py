@@ -59,6 +59,7 @@ class MessageSelection(Form):
         self.panel.each("show", self.read_shown)
         self.panel.each("hide", self.read_hidden)
         self.panel.each("late", self.read_late)
+        self.panel.each("copy", self.read_copy)
         self.panel.each("cross", self.read_crossing)
         self.panel.each("lost", self.read_lost)
         self.panel.each("step", self.read_step)
@@ -168,6 +169,14 @@ class MessageSelection(Form):
     def read_late(self, line: Arguments) -> None:
         for item in self.chosen(line):
             item.is_late = item.start < item.end
+
+    def read_copy(self, line: Arguments) -> None:
+        """The trace records only when a client's request arrives, and not when it was sent."""
+        first, *others = self.chosen(line)
+        if (len(others) != 1 or first.source in self.servers or first.start >= others[0].start
+                or (first.source, first.text) != (others[0].source, others[0].text)):
+            raise NoMatch("select a client's request, and then a later copy of it")
+        others[0].start, others[0].is_late = first.start, True
 
     def read_crossing(self, line: Arguments) -> None:
         first, *others = self.chosen(line)

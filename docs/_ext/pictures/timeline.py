@@ -171,7 +171,7 @@ class Timeline(TimedForm):
     def draw(self, top: float) -> float:
         y, middles, partitions = top, {}, self.partitions()
         if self.shows_terms:
-            y = self.canvas.text(RIGHT, y + 12, "last term", "soft", "end").bottom
+            y = self.canvas.text(RIGHT, y + 12, "final term", "soft", "end").bottom
         for position, name in enumerate(self.servers):
             for start, end in partitions.get(position, []):
                 self.canvas.line([(self.axis.x(start), y + CUT_ROW / 2),
