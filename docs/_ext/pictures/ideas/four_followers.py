@@ -44,13 +44,14 @@ def drawn() -> str:
                     "middle", bold=index == INDEX)
     canvas.text(LEFT, 90, "received")
     snapshot(canvas, 90, INDEX, "snapshot")
-    symbols.entry(canvas, edge(INDEX), 90, CELL, "3", 3, None)
+    symbols.entry(canvas, edge(INDEX), 90, CELL, "3", 3)
     canvas.arrow([(edge(INDEX + 1) + 36, 90), (edge(INDEX + 1) + 6, 90)])
     canvas.text(edge(INDEX + 1) + 44, 90, "Does the follower have this entry?")
     followers(canvas, 130, KEEPING, "Yes: it keeps\nits log.")
     followers(canvas, 234, INSTALLING, "No: it replaces\nits log with\nthe snapshot.")
     canvas.rect(Box(edge(INDEX) - 1, 69, edge(INDEX + 1) + 1, 322), "", "ink", 3, corner=7)
     legend = symbols.Legend(canvas)
+    legend.add_box("marked as committed", "soft")
     legend.add_text("number in entry = term")
     return canvas.svg(legend.draw(326) + 6, (
         "The leader's snapshot ends at index 10 with term 3. The matching log has that entry, and "

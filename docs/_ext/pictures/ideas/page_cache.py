@@ -25,8 +25,8 @@ def drawn() -> str:
     call(canvas, 410, 510, "fsync")
     place(canvas, 510, RIGHT, "disk")
     for left in (226, 526):
-        symbols.entry(canvas, left, MIDDLE, 84, "x=1", 1)
-    symbols.entry(canvas, 310, MIDDLE, 84, "y=2", 1, committed=False)
+        symbols.entry(canvas, left, MIDDLE, 84, "x=1", 1, committed=None)
+    symbols.entry(canvas, 310, MIDDLE, 84, "y=2", 1, committed=None)
     for x, text, color in ((352, "not synced: a power\nfailure can lose it", "bad"),
                            (568, "synced: survives\na power failure", "good")):
         canvas.arrow([(x, BOTTOM + 22), (x, MIDDLE + 19)], color)
