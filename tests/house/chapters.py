@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """One slug names a chapter everywhere: chapters/02-election, code/election, tests/election,
-diagrams/02-election."""
+diagrams/02-election. Each chapter also gives the commands that a reader needs to start there."""
 
 import re
 import sys
@@ -21,6 +21,10 @@ TOCTREE = re.compile(r"(?:```\{toctree\}|<!-- toctree)\n(.*?)(?:```|-->)", re.DO
 PART = re.compile(r':caption: "?Part ')
 ENTRY = re.compile(r"^[^:\n].*", re.MULTILINE)
 
+# The text that some editions leave out: the links at the end of a chapter, and comments.
+HIDDEN = re.compile(r"<!-- chapter-links -->.*?<!-- end -->|<!--.*?-->", re.DOTALL)
+FIRST_WITH_PROGRAM, LAST_WITH_MINE = 2, 10
+
 
 def complaints(root):
     """A sentence for each thing that a chapter lacks, or that belongs to no chapter."""
@@ -32,6 +36,7 @@ def complaints(root):
             found.append(f"chapters/{chapter}: chapter {place} is called {place:02}-name")
             continue
         found += of_chapter(root, chapter, slug[2])
+        found += missing_commands(root, chapter, place)
     for contents in BOOKS:
         if (root / contents).is_file():
             found += of_order(root, contents, chapters)
@@ -55,6 +60,22 @@ def of_chapter(root, chapter, name):
             book = root / contents
             if book.is_file() and listed not in book.read_text(encoding="utf-8"):
                 yield f"{page.relative_to(root)} is not in the contents of {contents}"
+
+
+def missing_commands(root: Path, chapter: str, number: int) -> Iterator[str]:
+    """A reader can copy the previous program, run the demo, and watch their own code."""
+    page = root / "chapters" / chapter / "chapter.md"
+    if not page.is_file():
+        return
+    text = HIDDEN.sub("", page.read_text(encoding="utf-8"))
+    commands = [f"./learn demo {number}"]
+    if number > FIRST_WITH_PROGRAM:
+        commands.append(f"./learn copy {number - 1}")
+    if FIRST_WITH_PROGRAM <= number <= LAST_WITH_MINE:
+        commands.append(f"./learn demo {number} --mine")
+    for command in commands:
+        if not re.search(rf"{re.escape(command)}\b", text):
+            yield f"{page.relative_to(root)}: add `{command}` to the text"
 
 
 def of_order(root: Path, contents: str, chapters: list[str]) -> Iterator[str]:

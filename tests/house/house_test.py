@@ -181,6 +181,7 @@ class Chapters(SmallHouse):
                      "code/background/clock.h", "tests/background/clock_test.cpp",
                      "diagrams/01-background/diverge.raft"):
             self.write(name)
+        self.write("chapters/01-background/chapter.md", "Run `./learn demo 1`.")
         self.contents("docs/index.md", "Part I", "/chapters/01-background/chapter", "further")
 
     def contents(self, page, caption, *entries):
@@ -195,6 +196,19 @@ class Chapters(SmallHouse):
         (self.root / "code/background/clock.h").unlink()
         self.assertEqual(chapters.complaints(self.root),
                          ["chapters/01-background has no code/background"])
+
+    def test_a_chapter_must_name_its_own_demo_in_every_edition(self):
+        self.build()
+        for text in ("./learn demo 10", "<!-- chapter-links -->\n./learn demo 1\n<!-- end -->"):
+            self.write("chapters/01-background/chapter.md", text)
+            self.assertEqual(chapters.complaints(self.root), [
+                "chapters/01-background/chapter.md: add `./learn demo 1` to the text"])
+
+    def test_a_chapter_must_show_how_to_start_there_and_watch_your_own_code(self):
+        self.write("chapters/07-storage/chapter.md", "./learn demo 7, ./learn copy 7")
+        copy, mine = chapters.missing_commands(self.root, "07-storage", 7)
+        self.assertIn("./learn copy 6", copy)
+        self.assertIn("./learn demo 7 --mine", mine)
 
     def test_chapters_are_numbered_without_gaps(self):
         self.build()
