@@ -52,11 +52,13 @@ def find_folder(exercise: Exercise, option: str) -> Path:
 
 
 def chapter_of(folder: Path) -> int:
+    if (folder / "checker.h").is_file():  # the fuzzer has chapter 4's raft.h
+        return max(VERSIONS)
     done = subprocess.run(["bash", CHAPTER_OF, folder], capture_output=True, encoding="utf-8",
                           errors="replace", check=False)
     if done.returncode != 0:
-        raise Refused(f"cannot tell which chapter's program is in {shown(folder)}: "
-                      + done.stderr.strip())
+        raise Refused(f"{done.stderr.strip()}\n"
+                      f"Or leave out {OPTION} to start from the book's program.")
     return int(done.stdout)
 
 

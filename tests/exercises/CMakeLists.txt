@@ -11,8 +11,10 @@ endfunction()
 
 exercise_test(pages proof.py --pages)
 exercise_test(impossible-logs impossible_logs_test.py -v)
+exercise_test(answers-on-paper paper_answers_test.py -v)
 exercise_test(tutor tutor_test.py -v)
 exercise_test(overlapping-commands overlapping_commands_test.py -v)
+exercise_test(own-program own_program_test.py -v)
 exercise_test(watch watch_test.py -v)
 exercise_test(own-command own_command_test.py -v)
 exercise_test(python-raft python_raft_test.py)
@@ -64,6 +66,7 @@ add_test(NAME own-raft.saved-scenarios COMMAND own-raft-saved-tests --gtest_brie
 
 # The whole node, the disks and the store in which a reader's rules run, with rules that are wrong.
 file(GLOB trials CONFIGURE_DEPENDS *_trials_test.cpp)
-test_program(exercise-frame-tests exercise-trials ${trials} two_turnstiles_test.cpp whole_node_test.cpp)
-compile_alone(guard_trials_test.cpp)
+test_program(exercise-frame-tests exercise-trials ${trials} plain_sheets_test.cpp
+  two_turnstiles_test.cpp whole_node_test.cpp)
+compile_alone(guard_trials_test.cpp plain_sheets_test.cpp)
 gtest_discover_tests(exercise-frame-tests TEST_PREFIX "exercises." DISCOVERY_TIMEOUT 30)

@@ -12,3 +12,6 @@ add_test(NAME grading.go COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/go_tes
 add_test(NAME grading.java COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/java_test.py)
 add_test(NAME grading.class COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/class_test.py)
 set_tests_properties(grading.class grading.java PROPERTIES RESOURCE_LOCK build-folder)
+add_test(NAME grading.debugging
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/debugging_test.py)
+set_tests_properties(grading.debugging PROPERTIES RESOURCE_LOCK build-folder)

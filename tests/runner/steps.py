@@ -73,7 +73,8 @@ def build(table: Table, area: Area) -> list[Result]:
         return failed
     existing = targets.named(area.preset)
     patterns = [*area.targets, *area.programs]
-    wanted = [target for target in existing if matches(target, patterns)]
+    wanted = [target for target in existing
+              if matches(target, patterns) and not matches(target, area.omits)]
     absent = [no_such_target(area, pattern) for pattern in patterns
               if not any(matches(target, [pattern]) for target in wanted)]
     if area.catch_all:

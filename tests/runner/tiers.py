@@ -41,6 +41,8 @@ class Area:
     command: Sequence[str] = ()
 
     def lists(self, test: str) -> bool:
+        if matches(test.removesuffix(NOT_BUILT), self.omits):
+            return False
         if test.endswith(NOT_BUILT):
             return matches(test.removesuffix(NOT_BUILT), self.programs)
         return matches(test, self.tests)

@@ -53,6 +53,10 @@ class Selection(unittest.TestCase):
         self.assertTrue(TABLE.is_reserved("release", "disk-tests"))
         self.assertFalse(TABLE.is_reserved("release", "raft"))
 
+    def test_an_area_omits_tests_that_its_patterns_match(self) -> None:
+        area = Area("wal", "", tests=["wal.*"], omits=["wal.long"])
+        self.assertEqual([area.lists("wal.short"), area.lists("wal.long")], [True, False])
+
     def test_a_catch_all_area_neither_builds_nor_runs_what_it_omits(self) -> None:
         area = Area("all", "", catch_all=True, omits=["wal-tests", "wal.*"])
         table = Table([area])
