@@ -19,8 +19,9 @@ import plain_source  # typed_program has added docs/_ext to the path
 import reader_files
 from stored_blocks import Block, PageError, blocks
 
-CHAPTERS, SHORT_CHAPTERS, FUZZER_CHAPTER = range(2, 15), range(2, 5), 14
+CHAPTERS, EARLY_CHAPTERS, FUZZER_CHAPTER = range(2, 15), range(2, 5), 14
 MAX_LISTINGS, MIN_CHECKPOINTS = 3, 3
+MAX_EARLY_LISTINGS = 4  # a new program needs more code before it can run
 # These only look, so they are repeated until the cluster has caught up, as a reader would do.
 OBSERVES = re.compile(r"(cat|cut|grep|head|ls|tail|wc) |.*\./ask S\S+ status\b")
 CATCH_UP_SECONDS = 20
@@ -81,7 +82,7 @@ def compare_with_finished(program: TypedProgram) -> None:
         raise PageError(1, "the listings do not add up to the program: " + "; ".join(different))
 
 
-def follow(page, program, run_checkpoint):
+def follow(page, program, run_checkpoint, max_listings=MAX_LISTINGS):
     """Raises PageError at the first place where a reader would be stuck."""
     listings, checkpoints = [], 0
     for block in blocks(page.read_text(encoding="utf-8")):
@@ -93,23 +94,12 @@ def follow(page, program, run_checkpoint):
             checkpoints += 1
             run_checkpoint(checkpoints, block)
             listings = []
-        if len(listings) > MAX_LISTINGS:
-            raise PageError(block.line, f"more than {MAX_LISTINGS} listings without a checkpoint")
+        if len(listings) > max_listings:
+            raise PageError(block.line, f"more than {max_listings} listings without a checkpoint")
     if listings:
         raise PageError(listings[0].line, "no checkpoint follows this listing")
     if checkpoints < MIN_CHECKPOINTS:
         raise PageError(1, f"the chapter needs at least {MIN_CHECKPOINTS} checkpoints")
-    compare_with_finished(program)
-
-
-def follow_short_chapter(page, program, run_checkpoint):
-    """Chapters 2 to 4 are typed in whole before they run, so the limits don't apply."""
-    checkpoints = 0
-    for block in blocks(page.read_text(encoding="utf-8")):
-        type_in(program, block)
-        if block.name == "checkpoint":
-            checkpoints += 1
-            run_checkpoint(checkpoints, block)
     compare_with_finished(program)
 
 
@@ -137,7 +127,7 @@ def reader_folder(root: Path, chapter: int) -> Path:
 def check(page, options):
     number = page.parent.name.partition("-")[0]
     program = TypedProgram(reader_files.version_of(page))
-    follow_page = follow_short_chapter if int(number) in SHORT_CHAPTERS else follow
+    max_listings = MAX_EARLY_LISTINGS if int(number) in EARLY_CHAPTERS else MAX_LISTINGS
     with Cluster(program=None, parent_directory=ram_disk()) as cluster:
         directory = reader_folder(cluster.directory, int(number))
         for name in ("chapters", "code", "learn"):
@@ -151,7 +141,7 @@ def check(page, options):
                 if options.only is None or number in options.only:
                     reader.run_checkpoint(block)
 
-            follow_page(page, program, run_checkpoint)
+            follow(page, program, run_checkpoint, max_listings)
             if options.only is None and (jobs := terminal.run("jobs -r")):
                 raise PageError(1, f"the chapter leaves servers running: {jobs}")
 

@@ -27,3 +27,12 @@ endforeach()
 add_executable(plain-experiments EXCLUDE_FROM_ALL
   ${PROJECT_SOURCE_DIR}/chapters/05-membership/experiments.cpp)
 target_include_directories(plain-experiments PRIVATE ${PROJECT_SOURCE_DIR}/code/plain/membership)
+foreach(chapter 02-election 03-replication 04-safety)
+  string(REGEX REPLACE "^[0-9]+-" "" version ${chapter})
+  file(GLOB experiments ${PROJECT_SOURCE_DIR}/chapters/${chapter}/*.cpp)
+  list(FILTER experiments EXCLUDE REGEX "/demo\\.cpp$")
+  add_library(plain-experiments-${version} OBJECT EXCLUDE_FROM_ALL ${experiments})
+  set_target_properties(plain-experiments-${version} PROPERTIES UNITY_BUILD OFF)
+  target_include_directories(plain-experiments-${version}
+    PRIVATE ${PROJECT_SOURCE_DIR}/code/plain/${version})
+endforeach()
