@@ -22,7 +22,7 @@ jobs:
     needs: version
     uses: ./.github/workflows/ci.yml
     with:
-      groups: "[1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14]" # all of tests/runner/tiers.toml
+      groups: "[1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15]" # all of tests/runner/tiers.toml
 
   packages:
     needs: version
