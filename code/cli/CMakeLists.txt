@@ -10,7 +10,7 @@ set_source_files_properties(files/installation.cpp PROPERTIES
 file(GLOB FIRST_DEMO ${PROJECT_SOURCE_DIR}/chapters/06-cluster/demo.cpp)
 file(GLOB DEMO_CONSOLE console/as_typed.cpp console/program_errors.cpp console/refuse.cpp
   console/run_table.cpp console/screen.cpp console/server_table.cpp console/telling.cpp
-  files/player_page.cpp files/trace_file.cpp files/whole_file.cpp)
+  console/reader_program.cpp files/player_page.cpp files/trace_file.cpp files/whole_file.cpp)
 add_library(raft-console OBJECT ${DEMO_CONSOLE} ${FIRST_DEMO})
 target_link_libraries(raft-console PRIVATE raft-server fmt::fmt)
 add_executable(raft-demo first_demo/main.cpp)
@@ -43,6 +43,7 @@ set_source_files_properties(${COMMAND_SOURCES} PROPERTIES UNITY_GROUP commands)
 set_source_files_properties(${DEMO_SOURCES} PROPERTIES UNITY_GROUP demos)
 optimise(-O1 raft-console raft-demo raft-record raft-cli raft-program)
 install(TARGETS raft-program RUNTIME COMPONENT program)
+include(mine/mine.cmake)
 
 # The simulation of whole members is a program of its own, so that `raft` need not wait for it.
 add_executable(raft-member-sim EXCLUDE_FROM_ALL member_sim/main.cpp console/as_typed.cpp

@@ -13,6 +13,7 @@
 #include "cli/commands/command.h"
 #include "cli/console/as_typed.h"
 #include "cli/console/program_errors.h"
+#include "cli/console/reader_program.h"
 #include "cli/console/refuse.h"
 #include "cli/console/shell_word.h"
 #include "cli/files/installation.h"
@@ -181,5 +182,10 @@ int run_program(int argc, char** argv) {
 
 int main(int argc, char** argv) {
   raft::clean_up_when_interrupted();
+  if (raft::reader_program()) {
+    // Catching an exception would lose the reader's line that threw it.
+    const int code = raft::run_program(argc, argv);
+    return raft::run_reporting_errors([code] { return code; });
+  }
   return raft::run_reporting_errors([&] { return raft::run_program(argc, argv); });
 }

@@ -76,6 +76,8 @@ exec_built_program() { # exec_built_program NAME ARGUMENT...: in the caller's di
 exec_raft() {
   reserve_stdout
   FAILURE_CODE=4 # the program exits with 1 if it finds a violation
+  take_mine_option "$@"
+  [[ -z $MINE_OPTION ]] || run_mine "${OTHER_ARGUMENTS[@]}"
   build_raft
   exec_built_program raft "$@"
 }

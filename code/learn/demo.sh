@@ -54,9 +54,15 @@ compile_plain_raft() { # compile_plain_raft SOURCE_DIRECTORY PROGRAM
 
 do_demo() { # do_demo [N] [OPTION...]: saves a trace in build/, unless the options name a file
   local number=6 arguments=$*
+  take_mine_option demo "$@"
+  set -- "${OTHER_ARGUMENTS[@]:1}"
+  [[ -z $MINE_OPTION ]] || number=$((MINE_CHAPTER < 10 ? MINE_CHAPTER : 10))
   [[ ${1:--} == -* ]] || { number=$1 && shift; }
   [[ $number == all ]] || glob_matches chapters/*"$number"*/demo.cpp ||
     usage_error "./learn demo $number: no such demo. Choose 1 to 14 or all, as in ./learn demo 2"
+  [[ -z $MINE_OPTION || ! $number =~ ^(1|1[1-4]|all)$ ]] ||
+    usage_error "./learn demo $number: --mine works with one of demos 2 to 10." \
+      "Choose one of those, or leave out --mine."
   local program=(raft demo "$number") trace_option=(--trace)
   if [[ -z $arguments && ! -x build/bin/raft ]] && may_build; then
     # The first demo has a small program of its own, which compiles faster than raft.
@@ -80,6 +86,7 @@ do_demo() { # do_demo [N] [OPTION...]: saves a trace in build/, unless the optio
     set -- "$@" "${trace_option[@]}" "$replay_page"
     [[ -e $replay_page ]] || PARTIAL_FILE=$replay_page
   fi
+  [[ -z $MINE_OPTION ]] || run_mine demo "$number" "$@"
   cd "$CALLER_DIR" || exit
   RAFT_PROGRAM_NAME=$TYPED_NAME "$CHECKOUT/build/bin/${program[0]}" "${program[@]:1}" "$@" || exit
   cd "$CHECKOUT" || exit

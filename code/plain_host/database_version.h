@@ -30,8 +30,13 @@ inline decltype(Reply::outcome) outcome_of(const std::string& response) {
   return Refused{Refusal::not_leader, to_server(static_cast<unsigned>(*leader))};
 }
 
+/// Selects the overload of a version's encode() that takes a message.
+template <class Replica>
+using EncodeMessage = std::string (*)(const typename Messages<decltype(Replica::raft)>::Plain&);
+
 /// @tparam encode_message  the version's function of that name
-template <class Replica, class Storage, auto encode_message>
+template <class Replica, class Storage, auto encode_message,
+          class Reader = plain_cluster_text::Reader>
 class DatabaseVersion final : public Database {
  public:
   using Server = decltype(Replica::raft);
@@ -55,7 +60,7 @@ class DatabaseVersion final : public Database {
 
   std::optional<std::string> load(DatabaseDisk& disk,
                                   std::span<const Snapshot> snapshots) override {
-    disabled_rule = rule_;
+    const ServerCall call(rule_);
     storage_.disk = &disk;
     auto error = storage_.load(replica_.raft);
     const auto snapshot = std::ranges::find_if(
@@ -66,7 +71,7 @@ class DatabaseVersion final : public Database {
   }
 
   bool step(const DatabaseInput& input, Effects& effects, Occurrences& occurrences) override {
-    disabled_rule = rule_;
+    const ServerCall call(rule_);
     Step<Server> step(replica_.raft, mirror_, effects);
     if (lost_committed_entries()) return false;
     if (const auto* raft_input = std::get_if<Input>(&input)) {
@@ -85,20 +90,21 @@ class DatabaseVersion final : public Database {
   }
 
   void save(DatabaseDisk& disk) override {
-    disabled_rule = rule_;
+    const ServerCall call(rule_);
     storage_.disk = &disk;
     storage_.save(replica_.raft);
   }
 
   void apply(Deeds& deeds) override {
-    disabled_rule = rule_;
+    const ServerCall call(rule_);
     if (lost_committed_entries()) return;
     record_results(deeds);
     replica_.apply();
     mirror_.set_last_applied(applied());
     for (const auto& response : std::exchange(replica_.responses, {})) {
-      deeds.replies.push_back(
-          {tickets_.extract(response.client).mapped(), outcome_of(response.text)});
+      // A reader's code may respond twice, but a simulated client reads only one response.
+      const auto ticket = tickets_.extract(response.client);
+      if (ticket) deeds.replies.push_back({ticket.mapped(), outcome_of(response.text)});
     }
   }
 
@@ -187,7 +193,7 @@ class DatabaseVersion final : public Database {
       if constexpr (!HasReads<Server>) return std::monostate{};
     }();
     if constexpr (HasSnapshots<Server>) {
-      plain_cluster_text::Reader snapshot{raft.log.snapshot};
+      Reader snapshot{raft.log.snapshot};
       const bool restores = raft.last_applied < raft.log.start;
       if constexpr (HasReads<Server>) {
         if (restores) sessions.restore(snapshot);

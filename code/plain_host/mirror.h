@@ -123,6 +123,11 @@ class Mirror {
   static TermAndVote term_and_vote(const Server& server) {
     return {{server.current_term}, to_server(server.voted_for)};
   }
+  // A reader's leader may fill in its maps only when it first uses them.
+  static std::size_t value_or(const auto& indexes, ServerId peer, std::size_t otherwise) {
+    const auto found = indexes.find(peer.value);
+    return found == indexes.end() ? otherwise : found->second;
+  }
   bool abandoned_change(const Server& server) const {
     return had_pending_change_ && !server.pending_change;
   }
@@ -160,8 +165,8 @@ class Mirror {
     Followers& followers = followers_.emplace();
     followers.track(peers, {});
     for (const ServerId peer : peers) {
-      Progress progress(peer, {server.next_index.at(peer.value) - 1});
-      if (const auto match = server.match_index.at(peer.value)) progress.succeeded({match});
+      Progress progress(peer, {value_or(server.next_index, peer, 1) - 1});
+      if (const auto match = value_or(server.match_index, peer, 0)) progress.succeeded({match});
       followers.of(peer) = progress;
     }
   }

@@ -10,7 +10,7 @@
 #include <variant>
 
 #include "plain_host/mirror.h"
-#include "plain_host/rule_switch.h"
+#include "plain_host/server_call.h"
 #include "plain_host/steps.h"
 #include "simulation/host.h"
 
@@ -25,7 +25,7 @@ class PlainHost final : public Host {
   PlainHost(Server server, int rule) : rule_(rule), server_(std::move(server)), mirror_(server_) {}
 
   void step(const Input& input, Effects& effects, Occurrences& occurrences) override {
-    disabled_rule = rule_;
+    const ServerCall call(rule_);
     Step<Server> step(server_, mirror_, effects);
     step.handle(input, [&](const auto& message) {
       server_.receive(message);
@@ -43,7 +43,7 @@ class PlainHost final : public Host {
                Occurrences& /*occurrences*/) override {
     effects.clear();
     if constexpr (Persists<Server>) {
-      disabled_rule = rule_;
+      const ServerCall call(rule_);
       auto state = server_.persistent_state();
       state.current_term = to_size(saved.term_and_vote.current_term.value);
       if (const auto vote = saved.term_and_vote.voted_for) state.voted_for = vote->value;

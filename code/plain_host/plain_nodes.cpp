@@ -38,12 +38,8 @@ struct BareVersion {
   }
 };
 
-template <class Replica>
-using EncodeMessage =
-    std::string (*)(const typename plain_host::Messages<decltype(Replica::raft)>::Plain&);
-
 // A version of the database.
-template <class Replica, class Storage, EncodeMessage<Replica> encode_message>
+template <class Replica, class Storage, plain_host::EncodeMessage<Replica> encode_message>
 struct WholeVersion {
   using Server = decltype(Replica::raft);
 
@@ -91,7 +87,8 @@ void add_version(std::vector<NodeType>& types, const char* version) {
   [&]<std::size_t... i>(std::index_sequence<i...> /*positions*/) {
     (add_variant(types, type, rules[i].name, Version::template set_factories<rules[i].number>),
      ...);
-  }(std::make_index_sequence<std::size(rules)>{});
+  }
+  (std::make_index_sequence<std::size(rules)>{});
 }
 
 }  // namespace

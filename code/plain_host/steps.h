@@ -61,6 +61,9 @@ class Step {
 
   /// Reports the step's events, and moves the outbox into the effects.
   void finish(Occurrences& occurrences) {
+    if constexpr (requires { server_.needs_flush; }) {  // chapter 13's batching
+      while (server_.needs_flush) server_.flush();
+    }
     const Save save = mirror_.update(server_, input_, occurrences);
     if constexpr (Persists<Server>) effects_.save = save;
     const bool forced = input_ != nullptr && std::holds_alternative<ElectionTimeout>(*input_);

@@ -21,22 +21,34 @@ namespace raft::plain_host {
 
 /// The version of chapter 3, or a later one.
 template <class Server>
-concept HasLog = requires(Server server) { server.log; };
+concept HasLog = requires(Server server) {
+  server.log;
+};
 /// The version of chapter 4, or a later one.
 template <class Server>
-concept Persists = requires(Server server) { server.persistent_state(); };
+concept Persists = requires(Server server) {
+  server.persistent_state();
+};
 /// The version of chapter 5, or a later one.
 template <class Server>
-concept ChangesVoters = requires(Server server) { server.pending_change; };
+concept ChangesVoters = requires(Server server) {
+  server.pending_change;
+};
 /// The version of chapter 8, or a later one.
 template <class Server>
-concept HasSnapshots = requires(Server server) { server.log.snapshot; };
+concept HasSnapshots = requires(Server server) {
+  server.log.snapshot;
+};
 /// The version of chapter 9, or a later one.
 template <class Server>
-concept HasReads = requires(Server server) { server.start_read(); };
+concept HasReads = requires(Server server) {
+  server.start_read();
+};
 /// The version of chapter 10.
 template <class Server>
-concept HasPreVote = requires(Server server) { server.poll; };
+concept HasPreVote = requires(Server server) {
+  server.poll;
+};
 
 inline ServerId to_server(unsigned id) { return {static_cast<std::uint8_t>(id)}; }
 inline std::optional<ServerId> to_server(std::optional<unsigned> id) {
@@ -81,7 +93,9 @@ void fill_entry(auto& plain, const Entry& entry) {
   if constexpr (requires { plain.configuration; }) {
     if (entry.kind != EntryKind::configuration) return;
     const Configuration members = decode_configuration(entry.command).value_or(Configuration{});
-    plain.configuration = {to_ids(members.voters), to_ids(members.outgoing)};
+    auto& configuration = plain.configuration.emplace();
+    configuration.voters = to_ids(members.voters);
+    configuration.old_voters = to_ids(members.outgoing);
   }
 }
 
@@ -109,7 +123,11 @@ struct Messages {
   /// None for a message that this version does not have.
   static std::optional<Plain> to_plain(const Message& message) {
     if (message.term.value > max_number) return std::nullopt;
-    Plain plain{message.from.value, message.to.value, to_size(message.term.value), {}};
+    // Fields are set by name, because a reader may have declared them in another order.
+    Plain plain{};
+    plain.from = message.from.value;
+    plain.to = message.to.value;
+    plain.term = to_size(message.term.value);
     if (const auto* request = std::get_if<RequestVote>(&message.body)) {
       fill(plain.body.template emplace<0>(), *request);
     } else if (const auto* vote = std::get_if<RequestVoteReply>(&message.body)) {
@@ -165,10 +183,14 @@ struct Messages {
     if constexpr (HasPreVote<Server>) {
       const std::size_t poll = to_size(message.from_member.value);
       if (const auto* request = std::get_if<RequestPreVote>(&message.body)) {
-        const auto [term, index] = request->last_log;
-        body.template emplace<7>() = {poll, to_size(index.value), to_size(term.value)};
+        auto& plain = body.template emplace<7>();
+        plain.poll = poll;
+        plain.last_log_index = to_size(request->last_log.index.value);
+        plain.last_log_term = to_size(request->last_log.term.value);
       } else if (const auto* reply = std::get_if<RequestPreVoteReply>(&message.body)) {
-        body.template emplace<8>() = {poll, reply->vote_granted};
+        auto& plain = body.template emplace<8>();
+        plain.poll = poll;
+        plain.vote_granted = reply->vote_granted;
       } else if (std::holds_alternative<TimeoutNow>(message.body)) {
         body.template emplace<9>();
       }
@@ -201,7 +223,8 @@ struct Messages {
 
   static void fill([[maybe_unused]] auto& plain, [[maybe_unused]] const RequestVote& request) {
     if constexpr (Persists<Server>) {
-      plain = {to_size(request.last_log.index.value), to_size(request.last_log.term.value)};
+      plain.last_log_index = to_size(request.last_log.index.value);
+      plain.last_log_term = to_size(request.last_log.term.value);
     }
     if constexpr (HasPreVote<Server>) plain.transfer = request.transfer;
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "simulation/chapter_nodes.h"
+#include "simulation/replace_node_type.h"
 #include "text/nearest_word.h"
 
 namespace raft {
@@ -18,12 +19,18 @@ std::vector<NodeType> all_types() {
   return types;
 }
 
-const std::vector<NodeType>& types() {
-  static const std::vector<NodeType> types = all_types();
+std::vector<NodeType>& types() {
+  static std::vector<NodeType> types = all_types();
   return types;
 }
 
 }  // namespace
+
+void replace_node_type(const NodeType& replacement) {
+  for (NodeType& type : types()) {
+    if (static_cast<const NodeName&>(type) == replacement) type = replacement;
+  }
+}
 
 std::vector<std::string> node_names() {
   std::vector<std::string> names;

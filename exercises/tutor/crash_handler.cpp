@@ -1,4 +1,5 @@
 // Records the stack of a crashing exercise, from which crashes.py finds the reader's line.
+// raft-mine links it too, for code/learn/mine_reports.sh.
 //
 // If EXERCISE_STACK_FILE names a file, the first fatal signal writes one hexadecimal address per
 // frame to it, innermost first. Addresses are relative to the executable, as addr2line expects.
@@ -82,7 +83,7 @@ void set_up_signal_stack() {
   recorder().file = ::open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
   ::dl_iterate_phdr(note_load_address, nullptr);
   set_up_signal_stack();
-  for (const int number : {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGTRAP}) {
+  for (const int number : {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGTRAP, SIGXCPU}) {
     struct sigaction action = {};
     ::sigaction(number, nullptr, &action);
     // Keep a sanitizer's handler. It prints its report and aborts, which brings us here.

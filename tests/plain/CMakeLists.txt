@@ -55,6 +55,14 @@ if(OPENSSL_FOUND) # only chapter 12's version needs it
   plain_test(kill_final kill_test.py --seed 6 --tls --server $<TARGET_FILE:plain-server-final>)
 endif()
 plain_test(kill_long kill_test.py --seed 3 --rounds 12)
+plain_test(copy copy_test.py)
+if(RAFT_PROVES_EXERCISES_IN_CPP) # this is the build that ./learn uses
+  plain_test(mine mine_test.py OneChangedLine)
+  plain_test(mine_chapters mine_test.py TheBooksFiles)
+  plain_test(mine_mistakes mine_test.py TypedFiles Mistakes)
+  set_tests_properties(plain.mine plain.mine_chapters plain.mine_mistakes PROPERTIES
+    RESOURCE_LOCK raft-mine TIMEOUT 1800)
+endif()
 plain_test(backups backups_test.py)
 plain_test(checkpoints_checker checkpoints_checker_test.py)
 foreach(chapter RANGE 2 14)

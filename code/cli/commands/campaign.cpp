@@ -19,6 +19,7 @@
 #include "cli/console/campaign_table.h"
 #include "cli/console/interrupt.h"
 #include "cli/console/node_choice.h"
+#include "cli/console/reader_program.h"
 #include "cli/console/shell_word.h"
 #include "cli/files/installation.h"
 #include "cli/files/whole_file.h"
@@ -42,8 +43,12 @@ struct CampaignOptions {
 // ---- what was asked for
 
 std::expected<const NodeType*, std::string> node_for(const CampaignOptions& options) {
-  auto node = chosen_node(options.node, "raft");
+  auto node = chosen_node(options.node, default_node_name());
   if (!node) return node;
+  if (!(*node)->replicates && reader_program()) {
+    return std::unexpected(
+        "the fuzzer needs a log, so use it with chapter 3's program or a later one");
+  }
   if (!(*node)->replicates) {
     std::vector<std::string> suitable = plain_nodes_first();
     std::erase_if(suitable,
@@ -67,13 +72,13 @@ std::expected<void, std::string> make_folder(const std::string& folder) {
 
 // The scenario names the complete node.
 std::string options_of(const NodeType& node) {
-  return node.without.empty() && node.bug.empty() ? "" : node_as_options(node);
+  return (node.without.empty() && node.bug.empty() ? "" : node_as_options(node)) + mine_option();
 }
 
 std::string comment_of(const CampaignPlan& plan, const DrawnRun& run, const ShortRun& shortened) {
-  std::string text =
-      fmt::format("# raft campaign{} --first {} --seeds 1\n# Seed {} fails: {}.\n",
-                  node_as_options(*plan.node), run.seed, run.seed, run.failure->what);
+  std::string text = fmt::format("# raft campaign{} --first {} --seeds 1\n# Seed {} fails: {}.\n",
+                                 node_as_options(*plan.node) + mine_option(), run.seed, run.seed,
+                                 run.failure->what);
   text += fmt::format("# Shrunk to {} of its {} lines.", shortened.lines.size(),
                       shortened.lines_before);
   return text +
@@ -141,6 +146,7 @@ void tell_verdict(const CampaignPlan& plan, const CampaignResult& result, const 
 int campaign_command(const CampaignOptions& options) {
   const auto node = node_for(options);
   if (!node) return refuse(node.error());
+  if (const auto used = use_reader_program(**node); !used) return refuse(used.error());
   if (const auto made = make_folder(options.keep); !made) return refuse(made.error());
   const CampaignPlan plan{.node = *node,
                           .first_seed = options.first_seed,
@@ -213,6 +219,7 @@ void add_campaign(CLI::App& app, Chosen& chosen) {
       *app.add_subcommand("campaign", "Fuzz a node with random scenarios full of faults");
   command.footer(campaign_examples);
   add_node_choice(command, options->node);
+  add_mine_option(command);
   command.add_option("--seeds", options->seeds, "Number of seeds to run (default: 1000)")
       ->check(whole_number() & CLI::Range(1, 1'000'000'000).description(""))
       ->type_name("N");

@@ -28,6 +28,17 @@ CLI::Validator one_of(std::vector<std::string> words) {
           ""};
 }
 
+void add_mine_option(CLI::App& command) {
+  const auto reject = [](const std::string& /*folder*/) {
+    return "to compile your code, run this command through ./learn in the book's repository";
+  };
+  command.add_flag("--mine")
+      ->description(
+          "Run your own code, from this folder or my/database;\n"
+          "--mine=FOLDER names another (docs/your-program.md)")
+      ->check(CLI::Validator(reject, ""));
+}
+
 void add_node_choice(CLI::App& command, NodeChoice& choice) {
   command
       .add_option("--node", choice.node,

@@ -57,6 +57,9 @@ void choose(CLI::App& command, Chosen& chosen, std::shared_ptr<Options> options,
 /// The options --node, --without and --bug.
 void add_node_choice(CLI::App& command, NodeChoice& choice);
 
+/// Describes --mine in the help. ./learn handles that option, so the program itself rejects it.
+void add_mine_option(CLI::App& command);
+
 /// Accepts an unsigned number of 64 bits.
 CLI::Validator whole_number();
 

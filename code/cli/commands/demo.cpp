@@ -6,6 +6,7 @@
 
 #include "cli/commands/command.h"
 #include "cli/commands/demos.h"
+#include "cli/console/reader_program.h"
 #include "cli/files/trace_file.h"
 #include "text/nearest_word.h"
 
@@ -64,7 +65,20 @@ std::string perhaps(std::string_view which) {
   return nearest.empty() ? "" : fmt::format(" (did you mean '{}'?)", nearest);
 }
 
+std::expected<void, std::string> use_reader_program_in(const Demo& demo) {
+  if (demo.number < 2 || demo.number > 10) {
+    return std::unexpected("--mine works with demos 2 to 10; choose one, or leave out --mine");
+  }
+  auto used = use_reader_program(**find_node_type(plain_node_of(demo.number)));
+  if (used)
+    fmt::print("Any run without a rule, or of an earlier chapter, uses the book's code.\n\n");
+  return used;
+}
+
 int tell(const Demo& demo, const DemoChoice& choice) {
+  if (reader_program()) {
+    if (const auto used = use_reader_program_in(demo); !used) return refuse(used.error());
+  }
   Telling telling({.screen = choice.screen, .seed = choice.seed, .trace_file = choice.trace_file});
   return demo.tell(telling);
 }
@@ -122,6 +136,7 @@ void add_demo(CLI::App& app, Chosen& chosen) {
       .add_option("--trace", options->trace_file,
                   "Write a trace: .html (player), .svg, .jsonl or .txt")
       ->type_name("OUT");
+  add_mine_option(command);
   choose(command, chosen, options, demo_command);
 }
 

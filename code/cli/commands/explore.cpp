@@ -12,6 +12,7 @@
 #include "cli/console/explore_progress.h"
 #include "cli/console/interrupt.h"
 #include "cli/console/node_choice.h"
+#include "cli/console/reader_program.h"
 #include "cli/console/shell_word.h"
 #include "cli/files/installation.h"
 #include "cli/files/scenario_files.h"
@@ -67,7 +68,7 @@ std::string bounds_text(const Bounds& bounds) {
 std::expected<Scenario, std::string> opening_of(const ExploreOptions& options) {
   Scenario opening;
   if (!options.from.empty()) {
-    auto read = read_scenario(locate(options.from));
+    auto read = read_scenario(locate_scenario(options.from));
     if (!read) return std::unexpected(read.error());
     opening = *std::move(read);
   } else {
@@ -75,7 +76,8 @@ std::expected<Scenario, std::string> opening_of(const ExploreOptions& options) {
   }
   const NodeType* own = opening.setup.node;
   if (!own || options.node.made()) {
-    const auto node = chosen_node(options.node, own ? own->name : "raft");
+    const auto node =
+        chosen_node(options.node, own ? std::string_view(own->name) : default_node_name());
     if (!node) return std::unexpected(node.error());
     opening.setup.node = *node;
   }
@@ -160,7 +162,7 @@ int tell_violation(const ExploreOptions& options, const Session& found, const Se
                         .schedule = {lines.begin(), lines.end()},
                         .trace = options.trace_file};
   if (!options.output.empty()) {
-    context.replay = as_typed("raft run " + shell_word(options.output));
+    context.replay = as_typed("raft run " + shell_word(options.output)) + mine_option();
     if (!node.bug.empty()) context.replay += node_as_options(node);
   }
   fmt::print("{}\n", with_installed_paths(violation_report(*violation, context)));
@@ -200,6 +202,8 @@ int explore_command(const ExploreOptions& options) {
   }
   const auto opening = opening_of(options);
   if (!opening) return refuse(opening.error());
+  if (const auto used = use_reader_program(*opening->setup.node); !used)
+    return refuse(used.error());
   const auto beginning = beginning_of(*opening, options.bounds, options.newcomers);
   if (!beginning) return refuse(beginning.error());
   const Space& space = beginning->space;
@@ -297,6 +301,7 @@ void add_explore(CLI::App& app, Chosen& chosen) {
   CLI::App& command = *app.add_subcommand("explore", "Model-check every state of a small cluster");
   command.footer(explore_help);
   add_node_choice(command, options->node);
+  add_mine_option(command);
   command.add_option("--servers", options->servers, "Initial number of servers (default: 3)")
       ->check(whole_number() & CLI::Range(1, 8).description(""))
       ->type_name("N");

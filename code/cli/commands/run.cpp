@@ -11,6 +11,8 @@
 #include "cli/commands/command.h"
 #include "cli/console/as_typed.h"
 #include "cli/console/interrupt.h"
+#include "cli/console/muted_output.h"
+#include "cli/console/reader_program.h"
 #include "cli/console/run_table.h"
 #include "cli/console/seed_runs.h"
 #include "cli/console/shell_word.h"
@@ -123,16 +125,23 @@ struct Asked {
 // The command that shows the run again.
 std::string replay_command(const ScenarioRun& run, const Asked& asked) {
   const StageSetup& setup = run.stage().setup();
-  std::string command = as_typed("raft run " + shell_word(asked.file));
+  std::string command = as_typed("raft run " + shell_word(asked.file)) + mine_option();
   if (asked.other_node) command += node_as_options(*setup.node);
   if (asked.other_seed) command += fmt::format(" --seed {}", setup.seed);
   return command;
 }
 
+std::vector<std::string> reports_of(const ScenarioRun& run, const ReportContext& context) {
+  if (!reader_program()) return what_was_wrong(run, context);
+  const MutedOutput output(stdout);
+  const MutedOutput errors(stderr);
+  return what_was_wrong(run, context);
+}
+
 void tell_what_was_wrong(const ScenarioRun& run, const Asked& asked) {
   const ReportContext context{
       .run = asked.file, .replay = replay_command(run, asked), .trace = asked.trace_file};
-  for (const std::string& wrong : what_was_wrong(run, context)) {
+  for (const std::string& wrong : reports_of(run, context)) {
     fmt::print("\n{}\n", with_installed_paths(wrong));
   }
 }
@@ -210,6 +219,14 @@ int run_with_seeds(const Scenario& scenario, const NodeType* node, const Asked& 
   return runs.first_bad ? exit_code_of(*runs.first_bad) : exit_good;
 }
 
+// The book's notes narrate a correct run, which this one is not.
+Trace with_notes_as_expectations(Trace run) {
+  for (TraceEvent& event : run.events) {
+    if (auto* note = std::get_if<trace::Caption>(&event.what)) note->text.insert(0, "Expected: ");
+  }
+  return run;
+}
+
 // Runs one scenario and tells of it; where it cannot be run, why. Returns the exit code.
 int run_one(const std::string& file, const RunOptions& options, RunStyle style) {
   auto scenario = read_scenario(file);
@@ -219,6 +236,9 @@ int run_one(const std::string& file, const RunOptions& options, RunStyle style) 
   }
   const auto node = other_node(*scenario, options.node);
   if (!node) return refuse(scenario->file + ": " + node.error());
+  if (const auto used = use_reader_program(*node ? **node : *scenario->setup.node); !used) {
+    return refuse(scenario->file + ": " + used.error());
+  }
   const Asked asked{.file = file,
                     .trace_file = options.trace_file,
                     .other_node = *node != nullptr,
@@ -227,13 +247,18 @@ int run_one(const std::string& file, const RunOptions& options, RunStyle style) 
   const bool record = style != RunStyle::quiet || !options.trace_file.empty();
   const ScenarioRun run = run_scenario(
       *std::move(scenario),
-      {.node = *node, .seed = options.seed, .record = record, .go_on = *node != nullptr});
+      {.node = *node, .seed = options.seed, .record = record, .go_on = *node || reader_program()});
+  std::optional<Trace> relabeled;
+  if (reader_program() && !run.passed() && is_book_scenario(file)) {
+    relabeled = with_notes_as_expectations(run.stage().trace());
+  }
+  const Trace& trace = relabeled ? *relabeled : run.stage().trace();
   if (!options.trace_file.empty()) {
-    const auto written = write_trace_file(options.trace_file, run.stage().trace());
+    const auto written = write_trace_file(options.trace_file, trace);
     if (!written) return refuse(written.error());
     if (!written->empty()) fmt::print("{}{}\n", options.trace_file, *written);
   }
-  show(run.stage().trace(), style, options.screen);
+  show(trace, style, options.screen);
   tell_verdict(run, asked, options.screen);
   return exit_code_of(run);
 }
@@ -338,9 +363,12 @@ void add_run(CLI::App& app, Chosen& chosen) {
   CLI::App& command = *app.add_subcommand("run", "Run scenarios in the simulator");
   command.footer(run_examples);
   command
-      .add_option("FILE", options->scenarios, "Scenario files or directories; - is standard input")
+      .add_option("FILE", options->scenarios,
+                  "Scenario files, directories, or names of the book's\nscenarios, such as "
+                  "basic-election; - is standard input")
       ->required();
   add_node_choice(command, options->node);
+  add_mine_option(command);
   command
       .add_option("--seed", options->seed,
                   "Seed for the random number generator\n(default: the scenario's seed)")

@@ -8,6 +8,7 @@
 
 #include "cli/commands/command.h"
 #include "cli/console/line_reader.h"
+#include "cli/console/reader_program.h"
 #include "cli/files/input_limit.h"
 #include "cli/files/installation.h"
 #include "simulation/catalogue.h"
@@ -34,8 +35,9 @@ void greet(const ShellOptions& options, const NodeType& node) {
 }
 
 int shell_command(const ShellOptions& options) {
-  const auto node = chosen_node(options.node, "raft");
+  const auto node = chosen_node(options.node, default_node_name());
   if (!node) return refuse(node.error());
+  if (const auto used = use_reader_program(**node); !used) return refuse(used.error());
   StageSetup setup;
   setup.node = *node;
   setup.servers = options.servers;
@@ -97,6 +99,7 @@ void add_shell(CLI::App& app, Chosen& chosen) {
   CLI::App& command = *app.add_subcommand("shell", "Control a simulated cluster interactively");
   command.footer(shell_examples);
   add_node_choice(command, options->node);
+  add_mine_option(command);
   command.add_option("--servers", options->servers, "Initial number of servers (default: 3)")
       ->check(whole_number() & CLI::Range(1, 64).description(""))
       ->type_name("N");

@@ -8,6 +8,7 @@
 
 #include "cli/console/as_typed.h"
 #include "cli/console/node_choice.h"
+#include "cli/console/reader_program.h"
 #include "cli/console/server_table.h"
 #include "cli/console/shell_word.h"
 #include "cli/files/trace_file.h"
@@ -192,8 +193,8 @@ ShellReply Shell::undo() {
 ShellReply Shell::save(const std::string& path) const {
   const auto written = write_file(path, scenario());
   if (!written) return {Kind::bad, fmt::format("{}:{}: {}\n", name_, line_, written.error())};
-  return {Kind::good,
-          as_typed(fmt::format("  saved; to replay it: raft run {}\n", shell_word(path)))};
+  return {Kind::good, as_typed(fmt::format("  saved; to replay it: raft run {}{}\n",
+                                           shell_word(path), mine_option()))};
 }
 
 ShellReply Shell::write_trace(const std::string& path) const {
@@ -212,6 +213,10 @@ ShellReply Shell::begin_again(const Statement& statement) {
   if (session_.begun()) {
     return bad(statement, "setup statements must come before the first action",
                "undo the earlier actions, or start a new session");
+  }
+  if (const auto* use = std::get_if<action::UseNode>(&statement.action)) {
+    if (const auto used = use_reader_program(*use->node); !used)
+      return bad(statement, used.error(), "");
   }
   session_.perform(statement);
   const StageSetup& setup = stage().setup();

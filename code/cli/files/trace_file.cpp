@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "cli/console/reader_program.h"
 #include "cli/files/player_page.h"
 #include "cli/files/whole_file.h"
 #include "rendering/detail.h"
@@ -28,8 +29,10 @@ std::expected<void, std::string> check_trace_file(const std::string& path) {
       "unknown trace format for '{}'; end the name with .html, .svg, .jsonl or .txt", path));
 }
 
-std::expected<std::string, std::string> write_trace_file(const std::string& path,
-                                                         const Trace& trace) {
+namespace {
+
+std::expected<std::string, std::string> write_in_format(const std::string& path,
+                                                        const Trace& trace) {
   constexpr std::size_t most_drawn = 1000;
   if (const auto checked = check_trace_file(path); !checked) {
     return std::unexpected(checked.error());
@@ -51,6 +54,16 @@ std::expected<std::string, std::string> write_trace_file(const std::string& path
   }
   if (!written) return std::unexpected(written.error());
   return left_out;
+}
+
+}  // namespace
+
+std::expected<std::string, std::string> write_trace_file(const std::string& path,
+                                                         const Trace& trace) {
+  if (!runs_reader_program(trace.header.node)) return write_in_format(path, trace);
+  Trace labeled = trace;
+  labeled.header.title += trace.header.title.empty() ? "Your code" : " (your code)";
+  return write_in_format(path, labeled);
 }
 
 }  // namespace raft

@@ -1,0 +1,44 @@
+#pragma once
+/// @file
+/// The reader's own program, which `./learn COMMAND --mine` runs in place of the book's plain Raft.
+/// Nothing here is thread-safe.
+
+#include <expected>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "simulation/catalogue.h"
+
+namespace raft {
+
+/// The code that raft-mine was linked with (cli/mine/).
+struct ReaderProgram {
+  unsigned chapter = 0;  ///< from 2 to 13
+  std::string folder;    ///< as messages name it
+  std::string option;    ///< "--mine" or "--mine=FOLDER", quoted for a shell
+  /// Makes a plain node run this code. Returns false if no line is marked with its disabled rule.
+  bool (*set_factories)(NodeType& type) = nullptr;
+};
+
+/// None in the ordinary raft program.
+const std::optional<ReaderProgram>& reader_program();
+void set_reader_program(ReaderProgram program);
+
+/// The name of the node that runs this chapter's program, for a chapter from 2 on.
+std::string_view plain_node_of(unsigned chapter);
+
+/// The node to use if the user names none: the reader's chapter's, or else the library.
+std::string_view default_node_name();
+
+/// With --mine, makes `node` run the reader's code from now on, and prints whose code runs. The
+/// error explains why it cannot, and what to do. Without --mine, does nothing.
+std::expected<void, std::string> use_reader_program(const NodeType& node);
+
+/// Whether use_reader_program() has replaced this node.
+bool runs_reader_program(const NodeName& node);
+
+/// " --mine" as the reader typed it, for the commands that we suggest. Empty without --mine.
+std::string mine_option();
+
+}  // namespace raft

@@ -1,0 +1,25 @@
+# raft-mine is the raft program with a reader's code linked in. code/learn/mine.sh writes the sources
+# in build/mine/sources, and builds it.
+set(READERS_SOURCE ${CMAKE_BINARY_DIR}/mine/sources/version.cpp)
+set_source_files_properties(${READERS_SOURCE} PROPERTIES GENERATED ON)
+add_library(raft-readers-code STATIC EXCLUDE_FROM_ALL ${READERS_SOURCE})
+target_include_directories(raft-readers-code PRIVATE ${PROJECT_SOURCE_DIR}/code
+  $<TARGET_PROPERTY:fmt::fmt,INTERFACE_INCLUDE_DIRECTORIES>)
+include_switchable_plain_raft(raft-readers-code)
+target_compile_definitions(raft-readers-code PRIVATE RAFT_COMPILE_QUICKLY _GLIBCXX_ASSERTIONS
+  _LIBCPP_HARDENING_MODE=_LIBCPP_HARDENING_MODE_FAST)
+# These replace the project's warnings, and the launcher that records them.
+set_target_properties(raft-readers-code PROPERTIES UNITY_BUILD OFF EXPORT_COMPILE_COMMANDS OFF
+  COMPILE_OPTIONS "-O0;-g1;-gdwarf-4;-UNDEBUG;-Werror=return-type" CXX_COMPILER_LAUNCHER "")
+if(CCACHE)
+  set_target_properties(raft-readers-code PROPERTIES CXX_COMPILER_LAUNCHER ${CCACHE})
+endif()
+
+add_executable(raft-mine EXCLUDE_FROM_ALL mine/startup.cpp mine/watchdog.cpp
+  ${PROJECT_SOURCE_DIR}/exercises/tutor/crash_handler.cpp $<TARGET_OBJECTS:raft-program>)
+include_switchable_plain_raft(raft-mine)
+optimise(-O1 raft-mine)
+get_target_property(PROGRAM_LIBRARIES raft-program LINK_LIBRARIES)
+# The linker keeps the first copy of an inline function, so the unoptimized code comes late.
+target_link_libraries(raft-mine PRIVATE ${PROGRAM_LIBRARIES} raft-tools raft-simulation
+  raft-readers-code raft-simulation)

@@ -1,0 +1,76 @@
+// Turns the raft program into raft-mine, by registering the reader's code before main() starts.
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdio>
+#include <cstdlib>
+#include <utility>
+
+#include "cli/console/reader_program.h"
+#include "cli/mine/version.h"
+#include "cli/mine/watchdog.h"
+#include "cli/processes/die_with_parent.h"
+
+namespace raft::mine {
+namespace {
+
+constexpr int max_rules = 64;
+
+const Version& version() {
+  static const Version instance = readers_version();
+  return instance;
+}
+
+// The factories are function pointers, so each rule needs functions of its own.
+template <int rule>
+void set_factories(NodeType& type) {
+  type.make = [](const Setup& setup) { return version().make_host(setup, rule); };
+  if (type.make_whole == nullptr) return;
+  type.make_whole = [](MakeHost /*make*/, const DiskHabit* /*habit*/) {
+    return plain_host::make_database_driver(version().make_database, rule);
+  };
+}
+
+template <int... rules>
+constexpr auto factory_setters(std::integer_sequence<int, rules...> /*rules*/) {
+  return std::array{&set_factories<rules>...};
+}
+
+bool use_readers_code(NodeType& type) {
+  if (type.without.empty()) {
+    set_factories<-1>(type);
+    return true;
+  }
+  const auto& rules = version().rules;
+  const auto found = std::ranges::find(rules, type.without.front());
+  const auto number = static_cast<std::size_t>(found - rules.begin());
+  if (found == rules.end() || number >= max_rules) return false;
+  factory_setters(std::make_integer_sequence<int, max_rules>{}).at(number)(type);
+  return true;
+}
+
+const char* environment(const char* name, const char* otherwise) {
+  const char* value = std::getenv(name);
+  return value != nullptr ? value : otherwise;
+}
+
+[[gnu::constructor]] void register_readers_program() {
+  die_with_parent();
+  // A crash must not lose the reader's debug prints.
+  static_cast<void>(std::setvbuf(stdout, nullptr, _IOLBF, BUFSIZ));
+  start_watchdog();
+  set_reader_program({.chapter = version().chapter,
+                      .folder = environment("RAFT_MINE_FOLDER", "your folder"),
+                      .option = environment("RAFT_MINE_OPTION", "--mine"),
+                      .set_factories = use_readers_code});
+}
+
+}  // namespace
+
+bool is_disabled(const char* rule) {
+  const int number = plain_host::disabled_rule;
+  return number >= 0 && version().rules[static_cast<std::size_t>(number)] == rule;
+}
+
+}  // namespace raft::mine

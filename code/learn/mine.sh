@@ -1,0 +1,117 @@
+# shellcheck shell=bash
+# --mine: builds raft-mine, which is the raft program with the reader's code linked in, and runs it.
+
+MINE_OPTION=''      # as the reader would type it again; empty without --mine
+MINE_FOLDER=''      # an absolute path
+MINE_FOLDER_NAME='' # how messages name it
+MINE_CHAPTER=''
+OTHER_ARGUMENTS=()
+
+take_mine_option() { # take_mine_option COMMAND ARGUMENT...: leaves the rest in OTHER_ARGUMENTS
+  local argument previous='' option=''
+  for argument; do
+    if [[ $argument == --mine || $argument == --mine=* ]]; then
+      option=$argument
+    elif [[ $previous == --mine ]] && (cd "$CALLER_DIR" && [[ -f $argument/raft.h ]]); then
+      usage_error "To name your folder, write --mine=$(printf %q "$argument"), without a space."
+    else
+      OTHER_ARGUMENTS+=("$argument")
+    fi
+    previous=$argument
+  done
+  [[ -n $option ]] || return 0
+  [[ $1 =~ ^(run|demo|explore|campaign|shell)$ ]] ||
+    usage_error "./learn $1 has no --mine. Use it with run, demo, explore, campaign or shell."
+  find_mine_folder "$option"
+  MINE_CHAPTER=$(cd "$CALLER_DIR" &&
+    RAFT_PROGRAM_NAME=$TYPED_NAME "$BASH" "$CHECKOUT/code/cli/chapter_of.sh" "$MINE_FOLDER_NAME") ||
+    exit
+}
+
+find_mine_folder() { # find_mine_folder OPTION
+  local name=${1#--mine=}
+  MINE_OPTION=--mine
+  if [[ $1 != --mine ]]; then
+    [[ -n $name ]] || usage_error "--mine= names no folder. Write --mine or --mine=FOLDER."
+    [[ $name != \~/* ]] || name=$HOME/${name#\~/} # shells don't expand it after the =
+    printf -v MINE_OPTION -- --mine=%q "$name"
+  elif [[ -f $CALLER_DIR/raft.h ]]; then
+    name=$CALLER_DIR
+  else
+    name=$(user_path my/database)
+  fi
+  MINE_FOLDER_NAME=${name%/}
+  MINE_FOLDER=$(cd "$CALLER_DIR" && CDPATH='' cd -- "$name" 2>/dev/null && pwd) || true
+  [[ -n $MINE_FOLDER && -f $MINE_FOLDER/raft.h ]] ||
+    usage_error "--mine found no program: there is no $MINE_FOLDER_NAME/raft.h." \
+      "Name your folder with --mine=FOLDER, or start from a copy with ./learn copy 4."
+}
+
+copy_mine_header() { # copy_mine_header FILE DIRECTORY
+  local file
+  file=$(real_file "$1")
+  LC_ALL=C SOURCE=$file RULES=$2/rules.txt awk -f code/cli/mine/switchable.awk <"$file" \
+    >"$2/${1##*/}"
+}
+
+write_mine_sources() { # write_mine_sources DIRECTORY
+  local file headers=(raft.h) version='bare_version<plain::Server>'
+  : >"$1/rules.txt"
+  for file in "$MINE_FOLDER"/*.h; do
+    [[ ! -f $file ]] || copy_mine_header "$file" "$1"
+  done
+  if ((MINE_CHAPTER > 10)); then # the simulator has no clients for the later stores
+    for file in "$CHECKOUT"/code/plain/availability/*.h; do
+      [[ $file == */raft.h ]] || copy_mine_header "$file" "$1"
+    done
+  fi
+  if ((MINE_CHAPTER >= 6)); then
+    headers+=(replica.h storage.h)
+    version='database_version<plain::Replica, plain::Storage, plain::Reader, plain::encode>'
+  fi
+  {
+    printf '#include "%s"\n' cli/mine/version.h "${headers[@]}"
+    echo "raft::mine::Version raft::mine::readers_version() {"
+    echo "  static_assert(check_messages<plain::Server, $MINE_CHAPTER>());"
+    echo "  return $version($MINE_CHAPTER, {"
+    sort -u "$1/rules.txt" | sed 's/.*/    "&",/'
+    echo "  });"
+    echo "}"
+  } >"$1/version.cpp"
+}
+
+build_mine() {
+  local sources=build/mine/sources
+  require_writable_build
+  lock_checkout
+  build_raft
+  rm -rf $sources.new && mkdir -p $sources.new
+  write_mine_sources $sources.new
+  # Unchanged sources keep their dates, so that they are not compiled again.
+  diff -r $sources $sources.new >/dev/null 2>&1 || { rm -rf $sources && mv $sources.new $sources; }
+  # shellcheck disable=SC2034 # phases.sh reads it
+  QUIET_IF_QUICK=yes
+  phase "compiling your code" mine env LC_ALL=C cmake --build --preset release --target raft-mine ||
+    report_mine_compile_error "$LOG_DIR/mine.log"
+  unlock_checkout
+}
+
+run_mine() { # run_mine ARGUMENT...: builds raft-mine, runs it in the caller's directory, and exits
+  local status=0
+  # shellcheck source=code/cli/plain_files.sh
+  source code/cli/plain_files.sh
+  build_mine
+  mine_stack=$(mktemp "$CHECKOUT/build/mine/stack.XXXXXX")
+  trap 'rm -f "$mine_stack"' EXIT
+  trap : INT # the program handles Ctrl-C
+  trap - TERM HUP
+  ulimit -c 0
+  cd "$CALLER_DIR" || exit
+  # The redirections hide the shell's own message about a crash.
+  {
+    RAFT_PROGRAM_NAME=$TYPED_NAME RAFT_MINE_OPTION=$MINE_OPTION RAFT_MINE_FOLDER=$MINE_FOLDER_NAME \
+      EXERCISE_STACK_FILE=$mine_stack "$CHECKOUT/build/bin/raft-mine" "$@" 2>&4 || status=$?
+  } 4>&2 2>/dev/null
+  ((status <= 128)) || report_mine_crash "$(kill -l "$status")" "$mine_stack"
+  exit "$status"
+}

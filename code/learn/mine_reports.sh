@@ -1,0 +1,73 @@
+# shellcheck shell=bash
+# --mine: explains why the reader's code did not compile, crashed or ran forever.
+
+mine_verify_command() { printf '  ./learn verify %s %q' "$MINE_CHAPTER" "$MINE_FOLDER_NAME"; }
+
+report_mine_compile_error() { # report_mine_compile_error LOG
+  local error full_log
+  error=$(grep -a -m 1 -E 'error: |undefined reference' "$1") || true
+  full_log="Full log: $(user_path "$1")"
+  if [[ $error == "$MINE_FOLDER"/* ]]; then
+    show_error "Your code does not compile:" ""
+    # The first error with its line of code. The others often follow from it.
+    grep -a -m 1 -A 2 -F -- "$error" "$1" | sed -nE '1s/^/  /p; 2,$s/^ *[0-9]* \|/  &/p' |
+      cut -c 1-400 | strip_control_characters >&2
+    usage_error "" "Correct it, and run the command again. $full_log"
+  elif [[ $error == *'static assertion failed'* && $error == */cli/mine/* ]]; then
+    show_error "The simulator cannot carry your messages, because they differ from the book's."
+    usage_error "In $MINE_FOLDER_NAME/raft.h, ${error##*: }." \
+      "Use chapter $MINE_CHAPTER's messages, or run this program with its own driver."
+  elif grep -aq '^FAILED: .*\(version.cpp\|raft-mine\)' "$1" && [[ -n $error ]]; then
+    show_error "The simulator cannot use your code in $MINE_FOLDER_NAME:"
+    usage_error "" "$(indented_list "$(cut -c 1-400 <<<"${error#*error: }")")" "" \
+      "It needs all of chapter $MINE_CHAPTER, with the book's names and types. To check, run:" \
+      "$(mine_verify_command)" "$full_log"
+  fi
+  show_log_excerpt "$1"
+  exit 4
+}
+
+show_mine_frames() { # show_mine_frames FRAMES: the innermost lines that are the reader's
+  local place file line shown='' word='at' count=0
+  while IFS= read -r place && ((count < 4)); do
+    place=${place% (discriminator*}
+    file=${place%:*} line=${place##*:}
+    [[ $file == "$MINE_FOLDER"/* && $line == [1-9]* && $shown != *"<$place>"* ]] || continue
+    printf '  %s %s\n' "$word" "$MINE_FOLDER_NAME${place#"$MINE_FOLDER"}"
+    LC_ALL=C sed -n "${line}s/^[[:space:]]*/      /p" "$file" | strip_control_characters
+    shown+="<$place>" word='called from' count=$((count + 1))
+  done <<<"$1"
+}
+
+# report_mine_crash SIGNAL STACK_FILE: exits with 1, unless the signal came from outside.
+report_mine_crash() {
+  [[ $1 =~ ^(ABRT|BUS|FPE|ILL|SEGV|TRAP|XCPU)$ ]] || return 0
+  local frames places problem="crashed with SIG$1" remedy='Check the values that it uses.'
+  frames=$(addr2line -Cfi -e "$CHECKOUT/build/bin/raft-mine" <"$2" 2>/dev/null) || true
+  places=$(show_mine_frames "$frames")
+  case $1:${frames%%"$MINE_FOLDER"/*} in # the calls inside the reader's innermost line
+    XCPU:*)
+      problem='seems to be in an endless loop'
+      remedy="Check that each pass of the loop gets closer to its end."
+      ;;
+    ABRT:*'::operator[]('* | ABRT:*'::at('* | ABRT:*'::back('* | ABRT:*'::front('*)
+      problem='used an index that is out of range'
+      remedy="Check the index, and the comparison that should guard it."
+      ;;
+    ABRT:*std::optional*)
+      problem='read an empty std::optional'
+      remedy="Check that it has a value first."
+      ;;
+    FPE:*) problem='divided by zero' ;;
+    SEGV:*) remedy='Look for a null pointer, a dangling reference or an endless recursion.' ;;
+  esac
+  if [[ -z $places && -n $frames ]]; then
+    problem='left a server in a state that the simulator cannot continue from'
+    remedy="Look for a wrong index or server ID, or an index that never advances."
+  fi
+  echo >&2
+  show_error "Your code $problem."
+  [[ -z $places ]] || printf '\n%s\n\n' "$places" >&2
+  say "$remedy" "The chapter's tests may narrow it down:" "$(mine_verify_command)" 3>&2
+  exit 1
+}

@@ -1,0 +1,145 @@
+#!/usr/bin/python3
+"""./learn COMMAND --mine, as a reader uses it. Each edit costs a compilation."""
+
+import json
+import os
+import re
+import subprocess
+import unittest
+from unittest import mock
+
+from reader_folder import ROOT, ReaderTest
+
+VERSIONS = dict(enumerate(["election", "replication", "safety", "membership", "cluster", "storage",
+                           "compaction", "clients", "availability"], start=2))
+
+
+class MineTest(ReaderTest):
+    def mine(self, *arguments, **options):
+        return self.learn(*arguments, f"--mine={self.folder.name}", **options)
+
+    def trace(self):
+        lines = (self.home / "run.jsonl").read_text(encoding="utf-8").splitlines()
+        return [json.loads(line) for line in lines]
+
+    def assert_same_events(self, scenario):
+        arguments = ["run", scenario, "--quiet", "--trace", "run.jsonl"]
+        subprocess.check_output([ROOT / "build/bin/raft", *arguments], cwd=self.home)
+        _, *expected = self.trace()
+        self.mine(*arguments)
+        header, *events = self.trace()
+        self.assertIn("your code", header["title"].lower())
+        self.assertTrue(events == expected, f"the events of {scenario} differ")
+
+
+class OneChangedLine(MineTest):
+    """The path in the README."""
+
+    def test_every_command_runs_the_changed_code(self):
+        self.copy(4)
+        self.edit("last_log_index >= last_index()", "last_log_index <= last_index()")
+        report = self.mine("run", "restriction-on", "--trace", "run.jsonl", status=1)
+        self.assertIn(f"your code: chapter 4's program in {self.folder.name}", report)
+        self.assertIn("Leader Completeness is violated", report)
+        self.assertRegex(report, r"To reproduce:\n.* --mine=")
+        self.assertIn("Expected: S2 denies its vote", str(self.trace()))
+        built = (ROOT / "build/bin/raft-mine").stat().st_mtime_ns
+
+        self.assertIn("Leader Completeness is violated", self.mine("explore", status=1))
+        self.assertIn("The scenario is saved", self.mine("campaign", "--seeds", "50", status=1))
+        self.assertIn("your code", self.mine("demo", "4", "--trace", "run.jsonl", status=1))
+        script = ("timeout S1\ndeliver all\npropose S1 x=1\ndrop S1->S3\ndeliver all\n"
+                  "crash S1\ntimeout S3\ndeliver all\n")
+        self.assertIn("Leader Completeness", self.mine("shell", typed=script, status=1))
+
+        self.assertIn("needs chapter 5's program", self.mine("demo", "5", status=2))
+        self.assertIn("written for chapter 2", self.mine("shell", "--node", "plain-election"))
+        self.assertIn("library", self.mine("run", "first-leader", status=2))
+        self.assertIn("library", self.mine("shell", typed="node raft\n", status=2))
+        self.assertIn("remove either", self.mine("shell", "--bug", "votes-twice", status=2))
+        self.assertIn("did you mean 'restriction-on'", self.mine("run", "restricton-on", status=2))
+        self.assertEqual((ROOT / "build/bin/raft-mine").stat().st_mtime_ns, built)
+
+
+class TheBooksFiles(MineTest):
+    def test_every_plain_scenario_has_the_same_events_and_every_demo_passes(self):
+        for chapter, version in VERSIONS.items():
+            with self.subTest(chapter=chapter):
+                self.copy(chapter)
+                scenarios = [path.stem for path in ROOT.glob("diagrams/*/*.raft")
+                             if f"\nnode plain-{version}" in "\n" + path.read_text(encoding="utf-8")]
+                self.assertTrue(scenarios)
+                for scenario in scenarios:
+                    self.assert_same_events(scenario)
+                self.mine("demo", str(chapter), "--trace", "run.jsonl")
+
+    def test_a_later_raft_runs_in_chapter_10s_database(self):
+        self.copy(13)
+        report = self.mine("campaign", "--seeds", "3")
+        self.assertIn("chapter 13's raft.h", report)
+        self.assertIn("All seeds passed", report)
+
+
+class TypedFiles(MineTest):
+    def test_comments_line_endings_prints_and_field_order_do_not_matter(self):
+        self.copy(4)
+        self.edit("#include <map>", "#include <iostream>\n#include <map>")
+        self.edit("    leader = id;", '    leader = id;\n    std::cout << "I lead: " << id << "\\n";')
+        self.edit("  ServerId from;\n  ServerId to;", "  ServerId to;\n  ServerId from;")
+        self.edit("{id, to, current_term, body}", "{to, id, current_term, body}")
+        header = self.folder / "raft.h"
+        text = re.sub(r" *//(?! rule: election-restriction).*", "", header.read_text(encoding="utf-8"))
+        header.write_text(text.rstrip(), encoding="utf-8-sig", newline="\r\n")
+
+        self.assert_same_events("figure-8-checked")
+        report = self.mine("run", "restriction-on", "--without", "election-restriction", status=1)
+        self.assertEqual(re.findall(r"I lead: (\d)", report), ["1", "3"])
+        report = self.mine("run", "restriction-on", "--without", "persist-log", status=2)
+        self.assertIn("// rule: persist-log", report)
+
+
+class Mistakes(MineTest):
+    def test_a_compile_error(self):
+        self.copy(2)
+        place = self.edit("++current_term;", "++curent_term;")
+        self.assertRegex(self.mine("shell", status=2), f"does not compile:\n\n.*{place}:")
+
+    def test_a_renamed_member(self):
+        self.copy(2)
+        header = self.folder / "raft.h"
+        header.write_bytes(header.read_bytes().replace(b"voted_for", b"my_vote"))
+        self.assertRegex(self.mine("shell", status=2), "(?s)'voted_for'.*the book's names")
+
+    def test_a_field_that_the_simulator_would_drop(self):
+        self.copy(3)
+        self.edit("  bool success;", "  bool success;\n  std::optional<Index> hint;")
+        self.assertIn("AppendEntriesReply has an extra field", self.mine("shell", status=2))
+
+    def test_failures_at_run_time_name_their_line(self):
+        faults = {
+            "ticks = log[7].term;": "out of range",
+            "ticks = log.at(7).term;": "out of range",
+            "ticks = *leader;": "empty std::optional",
+            "while (role == Role::follower) ++ticks;": "endless loop",
+            "while (role == Role::follower) log.push_back({});": "endless loop",
+            "start_election();": "endless recursion",
+            "throw 1;": "crashed",
+        }
+        self.copy(3)
+        last, places = "  void start_election() {\n", []
+        for number, statement in enumerate(faults):
+            line = f'    if (std::getenv("FAULT_{number}")) {statement}\n'
+            self.edit(last, last + line)
+            places.append(self.edit(line, line))
+            last = line
+        for number, (statement, problem) in enumerate(faults.items()):
+            with self.subTest(statement), mock.patch.dict(os.environ, {f"FAULT_{number}": "1"}):
+                report = self.mine("shell", typed="timeout S1\n", status=1)
+                self.assertIn(problem, report)
+                self.assertIn(f"{self.folder.name}/{places[number]}\n", report)
+                if problem != "endless recursion":  # only the main thread survives a stack overflow
+                    self.assertIn(problem, self.mine("campaign", "--jobs", "2", status=1))
+
+
+if __name__ == "__main__":
+    unittest.main()
