@@ -21,7 +21,7 @@ def drawn() -> str:
     for server in range(1, 6):
         symbols.server(canvas, middle(server), SERVERS, f"S{server}")
         if server <= 3:
-            symbols.entry(canvas, middle(server) - 40, SERVERS + 43, 80, "entry", 1, False)
+            symbols.entry(canvas, middle(server) - 40, SERVERS + 43, 80, "entry", 1, server == 1)
         if server >= 3:
             canvas.text(middle(server), SERVERS + 90, "votes", votes, "middle")
     canvas.arrow([(middle(3), 220), (middle(3), 191)])
