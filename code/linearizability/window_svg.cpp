@@ -56,7 +56,8 @@ class WindowDrawing {
     const std::string size = std::to_string(width) + " " + std::to_string(y);
     return "<svg xmlns=\"http://www.w3.org/2000/svg\" id=\"" + id_ + "\" viewBox=\"0 0 " + size +
            "\" role=\"img\">" + title(heading()) + "\n<style>" + svg_style(id_) +
-           rules_of_figure(rules, id_) + "</style>\n" + shapes + "</svg>\n";
+           rules_of_figure(rules, id_) + "</style>\n" +
+           rect({0, 0, width, y}, 0, classes("raft-gap")) + shapes + "</svg>\n";
   }
 
  private:

@@ -107,7 +107,7 @@ class Drawing {
     add("<desc id=\"" + id_ + "-desc\">" + as_xml(description()) + "</desc>");
     add("<style>\n" + svg_style(id_) + "</style>");
     add("<defs>");
-    for (int term = 0; term <= 6; ++term) {
+    for (int term = 0; term <= static_cast<int>(term_colours); ++term) {
       const std::string number = std::to_string(term);
       add("<pattern id=\"" + id_ + "-hatch" + number +
           "\" width=\"5\" height=\"5\" patternUnits=\"userSpaceOnUse\" "
@@ -116,6 +116,7 @@ class Drawing {
           classes("raft-hatch raft-t" + number) + "/></pattern>");
     }
     add("</defs>");
+    add(rect({0, 0, picture_.width, picture_.height}, 0, classes("raft-gap")));
   }
 
   void axis() {
@@ -245,8 +246,8 @@ class Drawing {
     std::string names = "raft-cell";
     names += cell.term ? " " + term_class(*cell.term) : " raft-more";
     if (cell.committed) names += " raft-done";
-    const std::string look = cell.given_up ? " style=\"fill:var(--faint)\"" : "";
-    add("<g" + classes(names) + ">" + title(cell.title) + rect(cell.box, 0, look) +
+    if (cell.given_up) names += " raft-compacted";
+    add("<g" + classes(names) + ">" + title(cell.title) + rect(cell.box, 0) +
         text(middle(cell.box), baseline(cell.box), cell.text) + "</g>");
   }
 

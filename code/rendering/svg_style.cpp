@@ -27,29 +27,29 @@ F .raft-mid{text-anchor:middle}
 F .raft-tick{fill:var(--soft);font-size:11px;text-anchor:end}
 F .raft-head rect{fill:var(--ink)}
 F .raft-head text{fill:var(--bg);font-weight:700;font-size:14px}
-F .raft-t0{--c:var(--t0)}F .raft-t1{--c:var(--t1)}F .raft-t2{--c:var(--t2)}
-F .raft-t3{--c:var(--t3)}
-F .raft-t4{--c:var(--t4)}F .raft-t5{--c:var(--t5)}F .raft-t6{--c:var(--t6)}
-F .raft-t7{--c:var(--t7)}F .raft-t8{--c:var(--t8)}F .raft-t9{--c:var(--t9)}
-F .raft-t10{--c:var(--t10)}F .raft-t11{--c:var(--t11)}F .raft-t12{--c:var(--t12)}
-F .raft-follower{fill:var(--c)}
-F .raft-candidate{stroke:var(--c);stroke-width:1.5}
-F .raft-hatch{stroke:var(--c);stroke-width:2}
-F .raft-leader{fill:var(--c)}
+F .raft-t0{color:var(--t0)}F .raft-t1{color:var(--t1)}F .raft-t2{color:var(--t2)}
+F .raft-t3{color:var(--t3)}
+F .raft-t4{color:var(--t4)}F .raft-t5{color:var(--t5)}F .raft-t6{color:var(--t6)}
+F .raft-t7{color:var(--t7)}F .raft-t8{color:var(--t8)}F .raft-t9{color:var(--t9)}
+F .raft-t10{color:var(--t10)}F .raft-t11{color:var(--t11)}F .raft-t12{color:var(--t12)}
+F .raft-follower{fill:currentColor}
+F .raft-candidate{stroke:currentColor;stroke-width:1.5}
+F .raft-hatch{stroke:currentColor;stroke-width:2}
+F .raft-leader{fill:currentColor}
 F .raft-down{stroke:var(--faint);stroke-width:2;stroke-dasharray:2 6}
 F .raft-paused{stroke:var(--soft);stroke-width:3;stroke-dasharray:6 5}
-F .raft-arrow{stroke:var(--c);stroke-width:1.8;fill:none}
-F .raft-point{fill:var(--c);stroke:none}
+F .raft-arrow{stroke:currentColor;stroke-width:1.8;fill:none}
+F .raft-point{fill:currentColor;stroke:none}
 F .raft-reply{stroke-dasharray:5 3;stroke-width:1.4}
-F .raft-heartbeat{--c:var(--soft);stroke-width:1}
+F .raft-heartbeat{color:var(--soft);stroke-width:1}
 F .raft-cross{stroke:var(--bad);stroke-width:2.4;stroke-linecap:round}
-F .raft-open{fill:var(--bg);stroke:var(--c);stroke-width:1.4}
+F .raft-open{fill:var(--bg);stroke:currentColor;stroke-width:1.4}
 F .raft-label rect{fill:var(--bg);opacity:.93}
-F .raft-label text{font-size:11px;fill:var(--c);text-anchor:middle}
+F .raft-label text{font-size:11px;fill:currentColor;text-anchor:middle}
 F .raft-label .raft-heartbeat{fill:var(--soft)}
-F .raft-pill rect{fill:var(--bg);stroke:var(--c)}
+F .raft-pill rect{fill:var(--bg);stroke:currentColor}
 F .raft-pill text{text-anchor:middle}
-F .raft-won rect{fill:var(--c)}F .raft-won text{fill:var(--on);font-weight:700}
+F .raft-won rect{fill:currentColor}F .raft-won text{fill:var(--on);font-weight:700}
 F .raft-stands rect{stroke-dasharray:4 2;stroke-width:1.6}F .raft-stands text{font-weight:600}
 F .raft-fault rect{fill:var(--bad);stroke:var(--bad)}
 F .raft-fault text{fill:var(--on);font-weight:700}
@@ -58,9 +58,10 @@ F .raft-repair text{fill:var(--good);font-weight:600}
 F .raft-client rect{fill:var(--panel);stroke:var(--soft)}
 F .raft-quiet rect{stroke:none;fill:var(--bg)}F .raft-quiet text{fill:var(--soft);font-size:11px}
 F .raft-cell text{text-anchor:middle;font-size:11px}
-F .raft-cell rect{fill:var(--bg);stroke:var(--c);stroke-width:1.2}
-F .raft-cell text{fill:var(--c)}
-F .raft-done rect{fill:var(--c);stroke:var(--bg)}F .raft-done text{fill:var(--on)}
+F .raft-cell rect{fill:var(--bg);stroke:currentColor;stroke-width:1.2}
+F .raft-cell text{fill:currentColor}
+F .raft-done rect{fill:currentColor;stroke:var(--bg)}F .raft-done text{fill:var(--on)}
+F .raft-compacted rect{fill:var(--faint)}
 F .raft-more rect{stroke:none}F .raft-more text{fill:var(--soft)}
 F .raft-break{stroke:var(--soft);stroke-width:1.3;fill:none}
 F .raft-gap{fill:var(--bg)}
@@ -84,6 +85,20 @@ F .raft-violation text.raft-first{fill:var(--bad);font-weight:700}
 F .raft-word{fill:var(--soft);font-size:11px}
 )";
 
+// Replaces each var(--name) with its color in the light palette.
+std::string with_light_colors(std::string css) {
+  constexpr std::string_view call = "var(";
+  const std::string_view palette = light;
+  for (auto at = css.find(call); at != std::string::npos; at = css.find(call, at)) {
+    const std::size_t name = at + call.size();
+    const std::size_t end = css.find(')', name);
+    const std::string key = css.substr(name, end - name) + ":";
+    const std::string_view value = palette.substr(palette.find(key) + key.size());
+    css.replace(at, end + 1 - at, value.substr(0, value.find(';')));
+  }
+  return css;
+}
+
 }  // namespace
 
 std::string svg_style(const std::string& id) {
@@ -106,7 +121,8 @@ std::string rules_of_figure(std::string_view rules, const std::string& id) {
       text += rules[i];
     }
   }
-  return text;
+  // Most viewers other than browsers lack CSS variables, and skip the @supports block.
+  return with_light_colors(text) + "@supports(color:var(--bg)){" + text + "}\n";
 }
 
 }  // namespace raft

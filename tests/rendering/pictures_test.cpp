@@ -55,6 +55,20 @@ TEST(svg, is_well_formed_whatever_the_texts_contain) {
   EXPECT_THAT(svg(samples::every_kind()), HasSubstr("one &lt;fact&gt;"));
 }
 
+TEST(svg, has_its_colors_in_a_viewer_without_css_variables) {
+  std::string drawn = svg(samples::every_kind());
+  const std::size_t for_browsers = drawn.find("@supports");
+  ASSERT_NE(for_browsers, std::string::npos);
+  drawn.erase(for_browsers, drawn.find("</style>") - for_browsers);
+  EXPECT_THAT(drawn, Not(HasSubstr("var(")));
+  EXPECT_THAT(drawn, HasSubstr(".raft-gap{fill:#fff}"));
+  EXPECT_THAT(drawn, HasSubstr(".raft-t12{color:#4b376e}"));
+}
+
+TEST(svg, defines_the_hatching_of_a_candidate_in_a_high_term) {
+  EXPECT_THAT(svg(samples::first_election()), HasSubstr("-hatch12\" width="));
+}
+
 TEST(svg, the_description_names_every_server_and_no_expectation) {
   Trace trace = samples::first_election();
   trace.events.push_back({.server = ServerId{5}, .what = trace::Joined{}});
