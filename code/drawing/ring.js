@@ -7,6 +7,7 @@
  *
  * `svg` is an empty svg element, `state` a State (drawing/model.js). All that follows is optional:
  *     last      the state at the end of the run, so that its logs have their room already
+ *     logs      whether to keep room for logs, if the end of the run is not known yet
  *     names     all servers of the run, so that those to come have their place already
  *     time      the virtual time that the timers show; usually that of the state
  *     progress  how far a Flight has come, from 0 to 1; by default by virtual time, and in the
@@ -17,19 +18,20 @@
  *     selected  { kind, ... } as given to `pick`, or null
  * `pick` hears { kind: 'server', name }, { kind: 'message', id } or
  * { kind: 'entry', server, index }; null makes it a picture, in which nothing is a button. `inRows`
- * always draws the logs as aligned rows below the ring.
+ * always draws the logs as a grid, beside or below the ring.
  */
 
+import { LogGrid } from './log_grid.js';
 import { connected } from './model.js';
 import { drawLink, makeLink } from './ring_link.js';
-import { drawMessage, makeMessage } from './ring_message.js';
+import { drawLabel, drawMessage, makeMessage } from './ring_message.js';
 import { drawServer, makeServer } from './ring_server.js';
 import { heightFor, placesOf, sizeFor } from './spots.js';
 import { byNumber } from './trace.js';
 import { columnsOf } from './strip.js';
 import { Keyed, make, say, set } from './svg.js';
 import { Taken } from './taken.js';
-import { place, roleText } from './words.js';
+import { roleText } from './words.js';
 
 const usualSize = { width: 600, height: 600 };
 const noCuts = new Set();
@@ -45,7 +47,7 @@ export class Ring {
     const layer = (name) => svg.appendChild(make('g', { class: name }));
     this.links = new Keyed(layer('links'), makeLink);
     this.walls = new Keyed(layer('walls'), () => make('line', { class: 'wall' }));
-    this.indexes = new Keyed(layer('indexes'), () => make('text', { class: 'log-index' }));
+    this.grid = new LogGrid(layer('log-grid'));
     const trails = layer('trails');
     this.servers = new Keyed(layer('servers'), (spot) => makeServer(spot.name, pick));
     this.messages = new Keyed(layer('messages'), ({ flight }) => makeMessage(flight, trails));
@@ -60,7 +62,7 @@ export class Ring {
   draw(state, view = {}) {
     this.drawn = { state, view };
     const names = view.names ?? [...state.servers.keys()].sort(byNumber);
-    const places = this.#placesOf(names, hasLogs(state, view.last));
+    const places = this.#placesOf(names, view.logs || hasLogs(state, view.last));
     const { spots } = places;
     if (!this.pick) set(this.svg, { 'aria-label': inWords(state) });
     this.#drawLinks(state, spots);
@@ -81,6 +83,7 @@ export class Ring {
     const { style, classList } = this.svg.parentElement ?? this.svg;
     style.setProperty('--rack', `${this.places.rows}px`);
     style.setProperty('--ring', `${heightFor(names, this.room.width, logs, this.inRows)}px`);
+    style.setProperty('--middle', `${(50 * this.places.ring.width) / this.size.width}%`);
     classList.toggle('is-tight', this.places.ring.height < 320); // no room for a button in it
     return this.places;
   }
@@ -108,7 +111,8 @@ export class Ring {
   // A wall stands wherever neighbours on the ring cannot hear each other.
   #drawWalls(state, { spots, ring: { width, height } }) {
     const { groups, among } = state.links;
-    const centre = { x: width / 2, y: height / 2 };
+    const ys = [...spots.values()].map(({ y }) => y);
+    const centre = { x: width / 2, y: ys.reduce((sum, y) => sum + y, 0) / ys.length };
     const all = [...spots.values()].filter(({ name }) => (among ?? state.servers).has(name));
     const walls = [];
     if (groups && all.length > 1) {
@@ -129,7 +133,7 @@ export class Ring {
           x1: centre.x,
           y1: centre.y,
           x2: centre.x + width * 0.47 * Math.cos(angle),
-          y2: centre.y + height * 0.47 * Math.sin(angle),
+          y2: centre.y + (height - centre.y) * 0.94 * Math.sin(angle),
         });
       },
     );
@@ -144,24 +148,9 @@ export class Ring {
   #drawServers(state, { spots, rack, racked }, view) {
     const present = [...spots.values()].filter(({ name }) => state.servers.has(name));
     const all = [...state.servers.values()];
-    const room = rack ? rack.room : Math.min(190, this.size.width * 0.3);
-    const rowOf = (name) => rack.top + present.findIndex((spot) => spot.name === name) * rack.pitch;
-    const scene = {
-      state,
-      view,
-      racked,
-      rack: rack && { ...rack, rowOf },
-      columns: racked && !rack ? [] : columnsOf(all, room),
-      leader: leaderOf(all),
-    };
-    this.indexes.show(
-      rack ? scene.columns : [],
-      ({ index }) => index,
-      (label, { index, x, width }) => {
-        set(label, { x: rack.x + x + width / 2, y: rack.top - 3 });
-        say(label, place(index));
-      },
-    );
+    const columns = racked ? [] : columnsOf(all, Math.min(190, this.size.width * 0.3));
+    const scene = { state, view, racked, columns, leader: leaderOf(all) };
+    this.grid.draw(all, rack, scene.leader, view);
     this.servers.show(
       present,
       ({ name }) => name,
@@ -177,15 +166,10 @@ export class Ring {
     const all = [...flying, ...(view.falling ?? [])].filter(
       ({ flight: { sent } }) => spots.has(sent.from) && spots.has(sent.to),
     );
-    // Words cover neither each other nor a server.
-    const taken = new Taken(
-      [...spots.values()].map(({ x, y, radius }) => ({
-        left: x - radius,
-        right: x + radius,
-        top: y - radius,
-        bottom: y + radius,
-      })),
-    );
+    // A label covers no other label, no message, and no server with its timer.
+    const around = ({ x, y }, r) => ({ left: x - r, right: x + r, top: y - r, bottom: y + r });
+    const taken = new Taken([...spots.values()].map((spot) => around(spot, spot.radius * 1.3)));
+    const labels = [];
     const crowded = (view.falling ?? []).length > 4;
     const loud = all.filter(({ flight }) => !flight.sent.quiet).length;
     const queue = this.#queued(state, flying, view.waits ?? (() => false));
@@ -193,19 +177,21 @@ export class Ring {
       all,
       ({ flight }) => flight.id,
       (group, { flight, fall }) => {
-        drawMessage(group, flight, {
+        const at = drawMessage(group, flight, {
           from: spots.get(flight.sent.from),
           to: spots.get(flight.sent.to),
           part: fall > 0 ? 1 : progress(flight),
           behind: queue.get(flight.id) ?? 0,
           fall,
-          taken,
-          labelled: loud <= 12 && !flight.sent.quiet && !(fall > 0 && crowded),
           lit: view.lit?.messages.has(flight.id) ?? false,
           selected: view.selected?.kind === 'message' && view.selected.id === flight.id,
         });
+        taken.add(around(at, 8));
+        const labelled = loud <= 12 && !flight.sent.quiet && !(fall > 0 && crowded);
+        labels.push({ group, at, words: labelled ? at.words : '' });
       },
     );
+    for (const label of labels) drawLabel(label, taken);
   }
 
   // Those that wait on the same link stand one behind the other: how many stand before each.
@@ -222,10 +208,19 @@ export class Ring {
     return queue;
   }
 
+  // The targets of messages overlap, so the topmost is not always the one that was meant.
+  #nearestMessage({ clientX, clientY }) {
+    const distance = (message) => {
+      const { x, y, width, height } = message.firstChild.getBoundingClientRect();
+      return Math.hypot(x + width / 2 - clientX, y + height / 2 - clientY);
+    };
+    return [...this.messages.all.values()].sort((a, b) => distance(a) - distance(b))[0];
+  }
+
   #picked(event) {
     const { target } = event;
     const cell = target.closest('[data-index]');
-    const message = target.closest('[data-msg]');
+    const message = target.closest('[data-msg]') && this.#nearestMessage(event);
     const server = target.closest('[data-name]');
     if (cell)
       this.pick({ kind: 'entry', server: cell.dataset.server, index: Number(cell.dataset.index) });
@@ -246,7 +241,7 @@ const hasLogs = (...states) =>
   states.some((state) => [...(state?.servers.values() ?? [])].some(({ log }) => log.length > 0));
 
 // The leader whose word counts: of the latest term, if several believe that they lead.
-function leaderOf(servers) {
+export function leaderOf(servers) {
   const leaders = servers.filter(({ up, role }) => up && role === 'leader');
   return leaders.sort((a, b) => b.term - a.term)[0] ?? null;
 }

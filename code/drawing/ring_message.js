@@ -10,7 +10,7 @@ import { isHeartbeat, isReply, saysYes } from './trace.js';
 import { brief } from './words.js';
 
 const aside = 7; // to the right of the link, so that the two directions do not meet
-const lostAfter = 0.55; // of the way
+export const lostAfter = 0.55; // of the way
 const queueStep = 18; // pixels between two that wait
 
 /** A message; its trail goes into another layer, below the servers. */
@@ -49,7 +49,7 @@ function shape(sent) {
   return make('g', { class: 'token' }, make('circle', { r: 7.5 }), make('path', { d: mark }));
 }
 
-/** Shows a message `part` of its way, or falling. */
+/** Shows a message `part` of its way, or falling. Returns its position and its label's words. */
 export function drawMessage(group, flight, { from, to, part, behind = 0, fall, ...look }) {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.max(Math.hypot(dx, dy), 1);
@@ -61,23 +61,18 @@ export function drawMessage(group, flight, { from, to, part, behind = 0, fall, .
   const start = { x: from.x + ux * rim - uy * aside, y: from.y + uy * rim + ux * aside };
   const x = start.x + ux * gone;
   const y = start.y + uy * gone + 70 * fall * fall;
-  const [, token, label] = group.children;
+  const [, token] = group.children;
   set(group, {
     transform: `translate(${x.toFixed(1)} ${y.toFixed(1)})`,
     opacity: fall > 0 ? (1 - fall).toFixed(2) : null,
   });
-  const { labelled, taken, lit, selected } = look;
+  const { lit, selected } = look;
   group.classList.toggle('lit', lit);
   group.classList.toggle('selected', selected);
   group.classList.toggle('lost', fall > 0);
   set(token, { transform: fall > 0 ? `rotate(${(fall * 80).toFixed(0)})` : null });
   // At the start, the same word to several would stand on itself.
   const words = fall > 0 ? 'lost' : gone > 26 ? brief(flight.sent) : '';
-  const wide = textWidth(words, 11) / 2 + 3;
-  const place = { left: x - wide, right: x + wide, top: y + 11, bottom: y + 26 };
-  const readable = labelled && words !== '' && taken.addIfFree(place);
-  set(label, { visibility: readable ? 'visible' : 'hidden', y: 22 });
-  if (readable) say(label, words);
   set(group.trail, {
     x1: start.x.toFixed(1),
     y1: start.y.toFixed(1),
@@ -85,4 +80,16 @@ export function drawMessage(group, flight, { from, to, part, behind = 0, fall, .
     y2: (start.y + uy * gone).toFixed(1),
     visibility: fall > 0 ? 'hidden' : 'visible',
   });
+  return { x, y, words };
+}
+
+/** Shows a message's label below or above it, or not at all if both places are taken. */
+export function drawLabel({ group, at: { x, y }, words }, taken) {
+  const label = group.children[2];
+  const half = textWidth(words, 11) / 2 + 5;
+  const isFree = (dy) =>
+    taken.addIfFree({ left: x - half, right: x + half, top: y + dy - 11, bottom: y + dy + 4 });
+  const baseline = words ? [22, -14].find(isFree) : undefined;
+  set(label, { visibility: baseline ? 'visible' : 'hidden', y: baseline ?? 22 });
+  if (baseline) say(label, words);
 }

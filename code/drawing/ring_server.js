@@ -1,6 +1,6 @@
 /**
  * One server of the ring: a disc with its name, around it the timer and the votes, beside it what
- * it is and its log. Where many stand (spots.js), the log is a row of the rack.
+ * it is and its log. Where many stand (spots.js), the log is in the grid (log_grid.js).
  */
 
 import { serverClass } from './palette.js';
@@ -29,7 +29,6 @@ export function makeServer(name, canBePicked = true) {
   );
   const strip = make('g', { class: 'strip' });
   card.append(make('text', { class: 'role' }), make('text', { class: 'detail' }), strip);
-  const row = card.appendChild(make('text', { class: 'row-name' }));
   const group = make('g', { class: 'server' }, disc, card);
   group.parts = {
     disc,
@@ -37,7 +36,6 @@ export function makeServer(name, canBePicked = true) {
     votes: new Keyed(votes, () => make('path')),
     strip: new Strip(strip),
     stripGroup: strip,
-    row,
   };
   return group;
 }
@@ -50,7 +48,7 @@ export function drawServer(group, server, spot, scene) {
   const acting = state.event?.server === server.name ? ' acting' : '';
   set(group, { class: `server ${serverClass(server)}${lit}${acting}${picked ? ' selected' : ''}` });
   drawDisc(group.parts, server, spot, scene);
-  if (scene.racked) drawRow(group.parts, server, spot, scene);
+  if (scene.racked) drawWords(group.parts, server, spot);
   else drawCard(group.parts, server, spot, scene);
 }
 
@@ -101,8 +99,8 @@ function votersOf(server, everyone) {
 
 const detailCharWidth = 6; // pixels, on average
 
-// Words outside the disc, and the log in its row of the rack.
-function drawRow({ card, strip, stripGroup, row }, server, spot, scene) {
+// Words outside the disc, and no log.
+function drawWords({ card, strip }, server, spot) {
   const [role, detail] = card.children;
   const away = spot.radius + 20;
   const [across, along] = [Math.cos(spot.angle), Math.sin(spot.angle)];
@@ -110,7 +108,7 @@ function drawRow({ card, strip, stripGroup, row }, server, spot, scene) {
   const x = spot.x + (away + 4) * across;
   const y = spot.y + away * along + 4.5 + 7 * along * (side === 'middle');
   const beside = `text-anchor: ${side}`;
-  const [words, more] = shortWords(server);
+  const [words, more] = shortWords(server, spot.radius === discRadius);
   const up = along < -0.3 && more ? 15 : 0;
   set(role, { x: x.toFixed(1), y: (y - up).toFixed(1), style: beside });
   say(role, words);
@@ -121,28 +119,18 @@ function drawRow({ card, strip, stripGroup, row }, server, spot, scene) {
   const detailY = Math.max(y - up + 15, excess ? spot.y + spot.radius + 16 : -Infinity);
   set(detail, { x: detailX.toFixed(1), y: detailY.toFixed(1), style: beside });
   say(detail, more);
-  const { rack, columns } = scene;
-  const top = rack?.rowOf(server.name);
-  set(row, rack ? { x: rack.x - 20, y: top + 15 } : {});
-  say(row, rack ? server.name : '');
-  if (rack) set(stripGroup, { transform: `translate(${rack.x} ${top})` });
-  const known = scene.leader?.progress.get(server.name);
-  strip.draw(server, columns, {
-    match: server.up ? known?.match : 0,
-    next: known?.next ?? null,
-    chosen: scene.view.selected?.kind === 'entry' ? scene.view.selected : null,
-  });
+  set(strip.group, { display: 'none' });
 }
 
 // "leader" and below it "term 3"; for the many only the term; and what is unusual.
-function shortWords(server) {
+function shortWords(server, hasRoom) {
   const term = server.up && server.term > 0 ? `term ${server.term}` : '';
-  const plain = server.up && server.role === 'follower';
+  const plain = !hasRoom && server.up && server.role === 'follower';
   const role = plain ? term || 'follower' : server.up ? server.role : 'crashed';
   return [role, [plain ? '' : term, detailOf(server)].filter(Boolean).join(', ')];
 }
 
-function drawCard({ card, strip, stripGroup, row }, server, spot, scene) {
+function drawCard({ card, strip, stripGroup }, server, spot, scene) {
   const [role, detail] = card.children;
   const { columns } = scene;
   const wide = columns.length ? columns.at(-1).x + columns.at(-1).width : 0;
@@ -150,7 +138,7 @@ function drawCard({ card, strip, stripGroup, row }, server, spot, scene) {
   const x = Math.min(Math.max(spot.x, half), spot.width - half);
   const away = spot.above ? -1 : 1;
   const first = spot.y + away * (spot.radius + 27); // the middle of the role's line
-  say(row, '');
+  set(stripGroup, { display: null });
   set(role, { x, y: first + 4.5, style: null });
   say(role, roleText(server));
   const small = detailOf(server);

@@ -8,7 +8,8 @@
  * A spot is { name, angle, x, y, above, radius, width }; `rack` is { x, top, pitch, room }, or null
  * if no logs stand in one; `racked` says whether they would; `ring` is the size of what is left for
  * the servers, and `rows` the height that the rack takes from it. With `inRows`, the logs are in
- * the rack even if there is room beside the servers.
+ * the rack even if there is room beside the servers, the rack is also to the right in any wide
+ * picture, and a large picture is magnified.
  */
 
 import { discRadius } from './ring_server.js';
@@ -17,6 +18,9 @@ const margin = 12; // around the rack
 
 const isCrowded = (names, { width }, inRows) => inRows || names.length > (width < 480 ? 4 : 5);
 const isFlat = ({ width, height }) => width >= 560 && height < 290;
+const isWide = ({ width, height }) => width >= 720 && width > 1.6 * height;
+const isBeside = (size, inRows) => isFlat(size) || (inRows && isWide(size));
+const isTall = ({ height }) => height >= 520;
 const pitchOf = (size) => (size.width < 480 || isFlat(size) ? 24 : 26); // from row to row
 const rowsOf = (names, size, hasLogs) => (hasLogs ? names.length * pitchOf(size) + 2 * margin : 0);
 
@@ -29,36 +33,44 @@ export function heightFor(names, width, hasLogs, inRows = false) {
 /** The size in which to draw: that of the `room`, or, where something would be cut off in it, a
  * larger one of the same shape, to be shrunk. */
 export function sizeFor(names, room, hasLogs, inRows = false) {
+  const zoom = Math.min(room.width / 1100, room.height / 420);
+  if (inRows && zoom > 1) return { width: room.width / zoom, height: room.height / zoom };
   const ring = names.length > 6 ? 250 : 215;
   const rows = rowsOf(names, room, hasLogs);
   const upright = isCrowded(names, room, inRows) ? ring + rows : hasLogs ? 290 : 240;
-  if (room.height >= (isFlat(room) ? Math.max(ring, rows) : upright)) return room;
+  if (room.height >= (isBeside(room, inRows) ? Math.max(ring, rows) : upright)) return room;
   return sizeFor(names, { width: room.width * 1.04, height: room.height * 1.04 }, hasLogs, inRows);
 }
 
 /** The places for servers of these names; `size` is `{ width, height }` in pixels. */
 export function placesOf(names, size, hasLogs, inRows = false) {
   const racked = isCrowded(names, size, inRows) || isFlat(size);
-  const tall = racked ? rowsOf(names, size, hasLogs) : 0;
-  const left = tall && isFlat(size) ? Math.max(340, size.width / 2) : 0; // of the rack
+  const beside = isBeside(size, inRows);
+  const pitch = inRows ? roomyPitch(names, size, beside) : pitchOf(size);
+  const tall = racked && hasLogs ? names.length * pitch + 2 * margin : 0;
+  const left = tall && beside ? Math.max(340, size.width * 0.46) : 0; // of the rack
   const rows = left ? 0 : tall;
   const ring = { width: left || size.width, height: size.height - rows };
-  const top = (left ? (size.height - tall) / 2 : ring.height) + margin;
-  const wide = size.width - left;
-  const rack = tall
-    ? { x: left + middleOf(wide), top, pitch: pitchOf(size), room: roomOf(wide) }
-    : null;
+  const top = (left ? (size.height - tall) / 2 : ring.height) + 1.6 * margin;
+  const room = Math.min(size.width - left - nameRoom - 2 * margin, 640);
+  const x = (left + nameRoom + size.width - room) / 2;
+  const rack = tall ? { x, top, pitch, room } : null;
   return { spots: spotsOf(names, ring, racked), rack, racked, ring, rows };
 }
 
 const nameRoom = 40; // pixels for the names of the rows
-const roomOf = (width) => Math.min(width - nameRoom - 54, 480);
-const middleOf = (width) => nameRoom + (width - nameRoom - roomOf(width)) / 2;
+
+// The grid's rows grow where they take nothing from the ring.
+function roomyPitch(names, size, beside) {
+  const spare = beside ? size.height - 4 * margin : isTall(size) ? size.height - 360 : 0;
+  const most = size.width >= 1000 ? 38 : 32;
+  return Math.max(pitchOf(size), Math.min(spare / names.length, most));
+}
 
 // The first on top, then clockwise; two above and two below if four.
 function spotsOf(names, { width, height }, racked) {
   const turn = names.length % 4 === 0 ? Math.PI / names.length : 0;
-  const small = Math.min(width, height) < 420 || (racked && height < 460);
+  const small = Math.min(width, height) < (racked && width >= 480 && names.length < 7 ? 350 : 420);
   const tight = racked && (height < 250 || (names.length > 7 && (width < 480 || height < 320)));
   const radius = tight ? 17 : small ? 21 : discRadius;
   const angles = names.map((_, i) => -Math.PI / 2 + turn + (i * 2 * Math.PI) / names.length);
@@ -66,14 +78,20 @@ function spotsOf(names, { width, height }, racked) {
   const { right, down } = racked
     ? roomForWords(width, height, radius)
     : roomForCards(width, height, radius);
+  const stretch = racked && !small ? 1.35 : 1.8;
   const alone = names.length === 1 ? 0 : 1;
-  const rx = (alone * Math.min(right, down * (names.length > 6 ? 2.3 : 1.8))) / farthest(Math.cos);
-  const ry = (alone * Math.min(down, right * (racked ? 1.45 : 1.25))) / farthest(Math.sin);
+  const rx = (alone * Math.min(right, down * (names.length > 6 ? 2.3 : stretch))) / farthest(Math.cos);
+  // With no server at the very bottom, the ring can grow into that space.
+  const lowest = Math.max(...angles.map(Math.sin));
+  const slack = racked && [3, 5].includes(names.length) ? down * (1 - lowest) + 9 : 0;
+  const wanted = down + slack / (1 + Math.abs(lowest));
+  const ry = (alone * Math.min(wanted, right * (racked ? 1.3 : 1.25))) / farthest(Math.sin);
+  const middle = height / 2 + ((wanted - down) * ry) / wanted;
   const spots = new Map();
   names.forEach((name, i) => {
     const angle = angles[i];
     const x = width / 2 + rx * Math.cos(angle);
-    const y = height / 2 + ry * Math.sin(angle);
+    const y = middle + ry * Math.sin(angle);
     spots.set(name, { name, angle, x, y, above: y < height / 2 - 1, radius, width });
   });
   return spots;
@@ -87,6 +105,6 @@ const roomForCards = (width, height, radius) => ({
 
 // Outside the discs stand one or two words.
 const roomForWords = (width, height, radius) => ({
-  right: Math.min(Math.max(width / 2 - radius - 104, 60), 270),
+  right: Math.min(Math.max(width / 2 - radius - 88, 60), 270),
   down: Math.min(Math.max(height / 2 - radius - 52, 40), 250),
 });

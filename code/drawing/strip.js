@@ -93,7 +93,7 @@ export class Strip {
     this.cells = new Keyed(layer(), () => {
       const cell = make('g', { class: 'cell' });
       cell.append(
-        make('rect', { height: cellHeight, y: 0.5 }),
+        make('rect', { height: cellHeight, y: 0.5, rx: 2.5 }),
         make('text', { y: 14 }),
         make('title'),
       );
@@ -130,7 +130,7 @@ export class Strip {
         });
         set(rect, { width: column.width - 1 });
         set(text, { x: column.width / 2 - 0.5 });
-        say(text, fitted(textOf(entry), column.width - 5));
+        say(text, fitted((column.text ?? textOf)(entry), column.width - 5));
         say(title, cellTitle(server, column.index));
       },
     );

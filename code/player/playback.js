@@ -21,6 +21,7 @@ export class Playback {
     this.playing = false;
     this.speed = usualSpeed(story);
     this.held = 0; // seconds that it goes on waiting
+    this.waits = () => false; // while true, playing stands still and draws nothing
     this.stops = new Set();
     this.glide = null;
     this.frame = 0;
@@ -108,6 +109,7 @@ export class Playback {
     const tick = (now) => {
       const passed = before === null ? 0 : Math.min((now - before) / 1000, 0.1);
       before = now;
+      if (this.playing && this.waits()) return void (this.frame = requestAnimationFrame(tick));
       if (this.glide) this.#glideOn(passed);
       else if (this.playing) this.#playOn(passed);
       this.frame = this.glide || this.playing ? requestAnimationFrame(tick) : 0;

@@ -63,7 +63,7 @@ class Player {
 
   #build() {
     const pick = (choice) => this.pick(choice);
-    this.ring = new Ring(byId('ring'), { pick });
+    this.ring = new Ring(byId('ring'), { pick, inRows: true });
     this.diagram = new SpaceTime(byId('diagram'), { pick, seek: (n) => this.goTo(n) });
     this.diagram.load(this.model, this.names);
     this.log = new TextLog(byId('log'), { pick: (n) => this.pick({ kind: 'event', n }, true) });

@@ -43,8 +43,8 @@ ALWAYS = {"without", "with", "try without", "try with"}
 FOR_A_LINK = ["Switch off one rule of Raft,", "and watch the cluster lose",
               "a confirmed booking."]
 # The same legend as the playground's (code/playground/legend.js).
-LEGEND = ('<p class="log-legend"><span><b>1:command</b> log entry from term 1</span> '
-          "<span><b>1:-</b> empty entry (no-op)</span> "
+LEGEND = ('<p class="log-legend"><span><b>1:command</b> entry from term 1</span> '
+          "<span><b>1:no-op</b> empty entry</span> "
           '<span><b class="is-committed">filled</b> committed</span></p>')
 
 

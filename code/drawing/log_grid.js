@@ -1,0 +1,90 @@
+/**
+ * The logs of all servers as an aligned grid, in the style of the book's figures: a row for each
+ * server and a column for each index. The ring (ring.js) draws it beside or below the servers.
+ */
+
+import { gridColumns, withEmptyColumns } from './grid_columns.js';
+import { termClass } from './palette.js';
+import { Strip } from './strip.js';
+import { Keyed, make, say, set } from './svg.js';
+
+/** @typedef {{ x: number, top: number, pitch: number, room: number }} Rack see spots.js */
+
+const rowHeight = 26; // before scaling
+const roleWidth = 58;
+const minRoomForRoles = 400;
+
+export class LogGrid {
+  /** @param {Element} group an empty SVG g element */
+  constructor(group) {
+    this.group = group;
+    this.indexes = new Keyed(group, () => make('text', { class: 'log-index', y: -6 }));
+    this.rows = new Keyed(group, makeRow);
+    this.heading = group.appendChild(make('text', { class: 'grid-heading', x: -5, y: -6 }));
+  }
+
+  /**
+   * @param {any[]} servers as in model.js
+   * @param {Rack | null} rack where to draw; null hides the grid
+   * @param {any} leader the server whose next and match indexes are marked, or null
+   * @param {{ selected?: any, logs?: boolean }} view as in ring.js
+   */
+  draw(servers, rack, leader, { selected, logs: mayGrow }) {
+    set(this.group, { display: rack ? null : 'none' });
+    if (!rack) return;
+    const scale = Math.max(rack.pitch / (rowHeight + 4), 1);
+    const indent = rack.room >= minRoomForRoles ? roleWidth : 0;
+    const room = rack.room / scale - indent;
+    const used = this.#columns(servers.map(({ log }) => log), room);
+    const columns = mayGrow ? withEmptyColumns(used, room) : used;
+    const x = rack.x + indent * scale;
+    set(this.group, { transform: `translate(${x} ${rack.top}) scale(${scale})` });
+    this.#drawIndexes(columns);
+    this.rows.show(servers, ({ name }) => name, (row, server) => {
+      const y = (servers.indexOf(server) * rack.pitch) / scale;
+      const role = server.up ? server.role : 'crashed';
+      set(row, { class: termClass(server.term), 'data-role': role, transform: `translate(0 ${y})` });
+      set(row.label, { transform: `translate(${-indent} 10.5)` });
+      say(row.label.lastChild, indent ? role : '');
+      say(row.empty, columns.length === 0 ? 'empty log' : '');
+      const progress = leader?.progress.get(server.name);
+      row.strip.draw(server, columns, {
+        match: server.up ? progress?.match : 0,
+        next: progress?.next ?? null,
+        chosen: selected?.kind === 'entry' ? selected : null,
+      });
+    });
+  }
+
+  // Logs are immutable, and most frames change none of them.
+  #columns(logs, room) {
+    const inputs = [room, logs.length, ...logs];
+    if (inputs.some((input, i) => input !== this.inputs?.[i])) {
+      this.inputs = inputs;
+      this.columns = gridColumns(logs, room);
+    }
+    return this.columns;
+  }
+
+  #drawIndexes(columns) {
+    const labels = columns.flatMap(({ index, x, width }, i) => [
+      ...(i > 0 && columns[i - 1].index + 1 < index ? [{ text: '…', x: x - 8 }] : []),
+      { text: String(index), x: x + width / 2 },
+    ]);
+    say(this.heading, columns.length > 0 ? 'index' : '');
+    this.indexes.show(labels, ({ text }) => text, (label, { text, x }) => {
+      say(set(label, { x }), text);
+    });
+  }
+}
+
+function makeRow({ name }) {
+  const label = make('g', {},
+    make('circle', { class: 'row-badge', cx: -26, r: 10.5 }),
+    make('text', { class: 'row-name', x: -26, y: 4 }, name),
+    make('text', { class: 'row-role', x: -10, y: 4 }));
+  const cells = make('g', { class: 'strip' });
+  const empty = make('text', { class: 'row-empty', y: 14.5 });
+  const row = make('g', {}, label, cells, empty);
+  return Object.assign(row, { label, empty, strip: new Strip(cells) });
+}

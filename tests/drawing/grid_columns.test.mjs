@@ -1,0 +1,36 @@
+// The columns of the grid of logs.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { gridColumns } from '../../code/drawing/grid_columns.js';
+import { Log } from '../../code/drawing/log.js';
+
+const logOf = (terms) => new Log().put(1,
+  terms.map((term, i) => ({ index: i + 1, term, kind: 'command', command: `x=${i + 1}` })));
+const shown = (log, columns) =>
+  columns.filter(({ index }) => log.at(index)).map(({ index, text }) => text(log.at(index)));
+const long = logOf([1, 1, ...Array(48).fill(2)]);
+const stale = logOf([1, 1, 1]);
+
+test('logs that fit are shown whole', () => {
+  assert.deepEqual(shown(stale, gridColumns([stale, new Log()], 300)), ['1:x=1', '1:x=2', '1:x=3']);
+  assert.deepEqual(gridColumns([new Log()], 300), []);
+});
+
+test('a long log shows its latest commands, and the terms before them', () => {
+  assert.match(shown(long, gridColumns([long], 300)).join(' '), /^2 2 .*2:x=49 2:x=50$/);
+});
+
+test('a conflict stays in view, however far back it is', () => {
+  const columns = gridColumns([long, stale], 300);
+  assert.deepEqual(shown(stale, columns), ['1:x=3']);
+  assert.equal(shown(long, columns).at(-1), '2:x=50');
+});
+
+test('columns neither overlap nor leave the room', () => {
+  for (let room = 40; room < 700; room += 7) {
+    const columns = gridColumns([long, stale], room);
+    columns.forEach(({ x, width }, i) => assert.ok(x + width <= (columns[i + 1]?.x ?? room), room));
+  }
+});
