@@ -186,7 +186,6 @@ class Figure {
   /** Stops what moves: nobody sees it. */
   rest() {
     if (this.playback.playing) this.playback.pause();
-    this.live?.rest();
   }
 
   // ---- what the reader does

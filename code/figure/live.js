@@ -36,10 +36,12 @@ export class Live {
     root.classList.add('is-tried');
     this.#say('Back to the recorded run');
     this.stage.playground.goTo(playback.n);
+    this.stage.playground.start();
   }
 
   /** Where the reader is, and `fork`: what he has made of the scenario, as an address holds it. */
   async moment() {
+    this.stage.playground.pause();
     const { rehearsal, choice } = this.stage.playground;
     return { fork: `${(await fragmentOf(rehearsal)).slice(1)}&at=`, n: rehearsal.n, choice };
   }
@@ -55,7 +57,7 @@ export class Live {
     const moment = readMoment(address.split('&at=')[1], playground.rehearsal.model);
     if (!moment) return false;
     playground.goTo(moment.n);
-    playground.pick(moment.choice);
+    playground.select(moment.choice);
     return true;
   }
 
@@ -79,16 +81,10 @@ export class Live {
 
   close() {
     if (!this.isOpen) return;
-    this.rest();
+    this.stage.playground.pause();
     this.isOpen = false;
     this.figure.root.classList.remove('is-tried');
     this.#say('Try it');
-  }
-
-  /** Out of sight no time passes. */
-  rest() {
-    const { playground } = this.stage ?? {};
-    if (playground?.moves) playground.toggle();
   }
 
   #say(text, isBusy = false) {

@@ -96,7 +96,7 @@ do_play() { # do_play [--serve [PORT]]
   elif ! open_page $page; then
     say "To serve it over HTTP instead, run ./learn play --serve"
   fi
-  say "In the page, press Play, then click a server and crash it. Press ? for help."
+  say "In the page, click the leader and crash it. Then book a seat, or try a challenge."
   [[ ${1:-} != --serve ]] || serve_directory build/playground "$port"
 }
 

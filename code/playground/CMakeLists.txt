@@ -60,7 +60,7 @@ wasm_module(${CMAKE_BINARY_DIR}/wasm-published ON)
 
 file(GLOB SCRIPTS CONFIGURE_DEPENDS *.js *.css ../drawing/*.js ../drawing/*.css ../player/*.js)
 file(GLOB SCENARIOS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/diagrams/*/*.raft
-  ${PROJECT_SOURCE_DIR}/tests/bugs/*.raft)
+  ${PROJECT_SOURCE_DIR}/tests/bugs/*.raft ${PROJECT_SOURCE_DIR}/exercises/*/*/exercise.toml)
 function(playground_page directory publish) # makes DIRECTORY/playground.html and DIRECTORY/embed/
   set(bundle ${directory}/bundle)
   if(publish)
@@ -70,7 +70,8 @@ function(playground_page directory publish) # makes DIRECTORY/playground.html an
   endif()
   add_custom_command(
     OUTPUT ${bundle}/page.js ${bundle}/page.css ${bundle}/letters.js
-    COMMAND ${ESBUILD} page.js page.css letters=../drawing/letters.js --bundle --minify --format=iife
+    COMMAND ${ESBUILD} page.js page=playground.css letters=../drawing/letters.js
+      --bundle --minify --format=iife
       --target=es2022 --charset=utf8 --loader:.woff2=binary --log-level=warning --outdir=${bundle}
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
     DEPENDS ${SCRIPTS}
@@ -78,11 +79,12 @@ function(playground_page directory publish) # makes DIRECTORY/playground.html an
     VERBATIM)
   add_custom_command(
     OUTPUT ${directory}/playground.html
-    COMMAND ${PYTHON} assemble.py --root ${PROJECT_SOURCE_DIR} --module ${module}
+    COMMAND ${PYTHON} -B assemble.py --root ${PROJECT_SOURCE_DIR} --module ${module}
       --bundle ${bundle} --raft $<TARGET_FILE:raft-record> --output ${directory}
       $<$<BOOL:${publish}>:--publish>
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
     DEPENDS ${module} ${bundle}/page.js ${bundle}/page.css assemble.py page.html embeds.html
+      challenges.py challenges.json ${PROJECT_SOURCE_DIR}/exercises/tutor/exercise.py
       presets.json acting.json plain_acting.json ${MODULE_SOURCES} ${SCENARIOS} raft-record
       ${PROJECT_SOURCE_DIR}/docs/_ext/regions.py ${PROJECT_SOURCE_DIR}/docs/_ext/plain_acting.py
       ${PROJECT_SOURCE_DIR}/docs/_ext/plain_source.py

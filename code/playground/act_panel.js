@@ -7,22 +7,24 @@ import { connected } from '../drawing/model.js';
 import { termClass } from '../drawing/palette.js';
 import { roleText } from '../drawing/words.js';
 import { h } from '../drawing/html.js';
+import { say } from '../drawing/svg.js';
+import { ActionButtons } from './action_buttons.js';
 import {
   clocks,
   clusterActions,
   disks,
   linksOf,
   messageActions,
+  partitionActions,
   proposal,
   serverActions,
 } from './actions.js';
-import { groupsOf, lineOf, otherSide } from './groups.js';
 
 export class ActPanel {
   /** `act` performs a line; `complete` says what could stand at the end of one. */
   constructor({ act, complete, choose }) {
     Object.assign(this, { act, complete, choose });
-    this.cluster = h('div', {
+    this.cluster = new ActionButtons(act, {
       class: 'cluster-actions',
       role: 'group',
       'aria-label': 'Cluster actions',
@@ -48,31 +50,25 @@ export class ActPanel {
       h('button', {}, 'Run'),
     );
     this.mistake = h('p', { class: 'mistake', role: 'alert', hidden: true });
-    this.root = h('div', { class: 'acts' }, this.chosen, this.cluster, form, this.mistake);
+    this.root = h('div', { class: 'acts' }, this.chosen, this.cluster.root, form, this.mistake);
     this.key = null;
   }
 
   /** Shows what can be done in `state`, with `stage` as the module tells it, with `choice`. */
-  show(state, stage, choice, mistakes) {
-    const said = mistakes.find((mistake) => mistake.said);
-    this.mistake.hidden = !said;
-    this.mistake.textContent = said ? `${said.message}${said.hint ? ` (${said.hint})` : ''}` : '';
-    const key = JSON.stringify([
-      stage.events,
-      stage.time,
-      state.n,
-      choice,
-      stage.flights.map(({ held }) => held),
-    ]);
-    if (key === this.key) return;
+  show(state, stage, choice, error) {
+    this.mistake.hidden = !error;
+    say(this.mistake, error);
+    const chosen = state.violation ? null : choice;
+    const server = chosen?.kind === 'server' && state.servers.get(chosen.name);
+    const flight = chosen?.kind === 'message' && stage.flights.find(({ msg }) => msg === chosen.id);
+    // Only a new selection replaces elements. The clock must not, or it would interrupt typing.
+    const key = [server?.name, flight?.msg, Boolean(state.violation)].join();
+    if (key !== this.key) this.chosen.replaceChildren(...this.#ofChoice(state, server, flight));
     this.key = key;
-    Object.assign(this, { state, stage });
     this.actions = { cluster: state.violation ? [] : clusterActions(state, stage), chosen: [] };
-    this.#fill(
-      this.cluster,
-      this.actions.cluster.map((one) => this.#button(one)),
-    );
-    this.#fill(this.chosen, this.#ofChoice(choice));
+    this.cluster.show(this.actions.cluster);
+    if (server) this.#showServer(server, state, stage);
+    if (flight) this.#showMessage(flight, state);
   }
 
   /** The action that belongs to a key, or null. */
@@ -81,50 +77,49 @@ export class ActPanel {
     return [...chosen, ...cluster].find((one) => one.key === key && one.on) ?? null;
   }
 
-  #ofChoice(choice) {
-    if (this.state.violation) {
-      const words = 'The run stopped at the violation. Step back to try something else.';
+  #ofChoice(state, server, flight) {
+    if (!server && !flight) {
+      const words = state.violation
+        ? 'The run stopped at the violation. Step back to try something else.'
+        : 'Click a server or a message to act on it. Drag a server away to partition the network.';
       return [h('p', { class: 'hint' }, words)];
     }
-    if (choice?.kind === 'server' && this.state.servers.has(choice.name))
-      return this.#ofServer(choice.name);
-    if (choice?.kind === 'message') {
-      const flight = this.stage.flights.find((one) => one.msg === choice.id);
-      if (flight) return this.#ofMessage(flight);
-    }
-    return [
-      h(
-        'p',
-        { class: 'hint' },
-        'Click a server or a message to act on it. Drag a server away to partition the network.',
-      ),
-    ];
+    this.heading = h('h3', {}, h('strong'), h('span'), this.#close());
+    this.row = new ActionButtons(this.act, { class: 'row' });
+    const more = server ? [this.#proposing(server.name), this.#links()] : [];
+    return [this.heading, this.row.root, ...more];
   }
 
-  #ofServer(name) {
-    const server = this.state.servers.get(name);
-    const says = `${roleText(server)}${server.paused ? ', paused' : ''}`;
-    this.actions.chosen = [...serverActions(server, this.state, this.stage), ...this.#apart(name)];
-    return [
-      this.#heading(termClass(server.term), name, says),
-      this.#row(),
-      this.#proposing(name, server.up),
-      this.#links(name),
-    ];
+  #showServer(server, state, stage) {
+    const { name, term, up, paused } = server;
+    const actions = [...serverActions(server, state, stage), ...partitionActions(name, state)];
+    this.#showChosen(term, name, `${roleText(server)}${paused ? ', paused' : ''}`, actions);
+    for (const button of this.command.form.querySelectorAll('button')) button.disabled = !up;
+    const cuts = linksOf(name, state, connected).map(({ from, to, works }) => ({
+      name: `${from} → ${to}`,
+      line: `cut ${from}->${to}`,
+      title: works ? `Drop messages from ${from} to ${to}` : 'This link is cut',
+      on: works,
+    }));
+    this.cuts.show(cuts);
+    this.cuts.root.parentElement.hidden = cuts.length === 0;
   }
 
-  // To the other side of a partition, or back.
-  #apart(name) {
-    const groups = groupsOf(this.state);
-    if (groups.flat().length < 2) return [];
-    const line = lineOf(otherSide(groups, name));
-    const [label, title] = line === 'heal'
-      ? ['Rejoin', 'Reconnect this server to the others']
-      : ['Partition', 'Move this server to the other side of a network partition'];
-    return [{ name: label, line, key: 'a', title, on: true }];
+  #showMessage(flight, state) {
+    const { term = 0, from = '', to = '' } = state.flights.get(flight.msg)?.sent ?? {};
+    const words = `${flight.says}${flight.held ? ' (held until you release it)' : ''}`;
+    this.#showChosen(term, `${from} → ${to}`, words, messageActions(flight));
   }
 
-  #proposing(name, up) {
+  #showChosen(term, name, words, actions) {
+    this.heading.className = termClass(term);
+    say(this.heading.children[0], name);
+    say(this.heading.children[1], ` ${words}`);
+    this.actions.chosen = actions;
+    this.row.show(actions);
+  }
+
+  #proposing(name) {
     this.command ??= h('input', { class: 'command', value: 'x=1', ...plainText });
     this.command.setAttribute('aria-label', 'Command to propose');
     const propose = (event) => {
@@ -135,8 +130,7 @@ export class ActPanel {
     const read = () => {
       this.act(proposal(name, `get ${this.command.value.split('=')[0] || 'x'}`));
     };
-    const button = (words, title, type, click) =>
-      h('button', { type, title, disabled: !up, click }, words);
+    const button = (words, title, type, click) => h('button', { type, title, click }, words);
     return h(
       'form',
       { class: 'row propose', submit: propose },
@@ -148,9 +142,8 @@ export class ActPanel {
     );
   }
 
-  #links(name) {
-    const links = linksOf(name, this.state, connected);
-    if (links.length === 0) return null;
+  #links() {
+    this.cuts = new ActionButtons(this.act, { class: 'row' });
     return h(
       'details',
       {
@@ -161,61 +154,11 @@ export class ActPanel {
         },
       },
       h('summary', {}, 'Cut a link in one direction'),
-      h(
-        'div',
-        { class: 'row' },
-        links.map(({ from, to, works }) =>
-          h(
-            'button',
-            {
-              class: works ? '' : 'is-cut',
-              disabled: !works,
-              title: works ? `Drop messages from ${from} to ${to}` : 'This link is cut',
-              click: () => this.act(`cut ${from}->${to}`),
-            },
-            `${from} → ${to}`,
-          ),
-        ),
-      ),
+      this.cuts.root,
     );
-  }
-
-  #ofMessage(flight) {
-    this.actions.chosen = messageActions(flight);
-    const { sent } = this.#flight(flight.msg);
-    return [
-      this.#heading(termClass(sent.term), `${sent.from} → ${sent.to}`, flight.says),
-      this.#row(),
-      flight.held ? h('p', { class: 'hint' }, 'This message is held until you release it.') : null,
-    ];
-  }
-  #flight(id) {
-    return this.state.flights.get(id) ?? { sent: { term: 0, from: '', to: '' } };
   }
 
   // ---- pieces
-
-  #heading(look, name, words) {
-    return h('h3', { class: look }, h('strong', {}, name), ` ${words}`, this.#close());
-  }
-  #row() {
-    const buttons = this.actions.chosen.map((one) => this.#button(one));
-    return h('div', { class: 'row' }, buttons);
-  }
-
-  #button({ name, line, key, title, on }) {
-    return h(
-      'button',
-      {
-        title: `${title}\n${line}${key ? `   (${key})` : ''}`,
-        disabled: !on,
-        'data-say': line,
-        'aria-keyshortcuts': key,
-        click: () => this.act(line),
-      },
-      name,
-    );
-  }
 
   #menu(name, choices, lineFor) {
     const choose = (event) => {
@@ -242,18 +185,6 @@ export class ActPanel {
       },
       '×',
     );
-  }
-
-  // Puts new buttons in the place of old ones, and leaves the focus where it was.
-  #fill(box, children) {
-    const focused = box.contains(document.activeElement)
-      ? [...box.querySelectorAll('button, input, select, summary')].indexOf(document.activeElement)
-      : -1;
-    box.replaceChildren(...children.filter(Boolean));
-    if (focused >= 0)
-      box
-        .querySelectorAll('button, input, select, summary')
-        [focused]?.focus({ preventScroll: true });
   }
 
   #said(event) {

@@ -8,6 +8,7 @@
 
 import { byNumber } from '../drawing/trace.js';
 import { commandText } from '../drawing/words.js';
+import { groupsOf, lineOf, otherSide } from './groups.js';
 
 /** What can be done with the cluster. `stage` is what module.js says of the stage. */
 export function clusterActions(state, stage) {
@@ -100,6 +101,17 @@ export function serverActions(server, state, stage) {
           stage.leader !== null,
         ),
   ];
+}
+
+/** Moves a server to the other side of a partition, or back. Empty if it is the only server. */
+export function partitionActions(name, state) {
+  const groups = groupsOf(state);
+  if (groups.flat().length < 2) return [];
+  const line = lineOf(otherSide(groups, name));
+  const [label, title] = line === 'heal'
+    ? ['Rejoin', 'Reconnect this server to the others']
+    : ['Partition', 'Move this server to the other side of a network partition'];
+  return [action(label, line, 'a', title, true)];
 }
 
 /** What can be done with one message on its way; `flight` is what the stage says of it. */

@@ -35,5 +35,5 @@ export function openMoment(playground) {
   if (moment === null) playground.settings.warn(noSuchMoment);
   if (!moment) return;
   playground.goTo(moment.n);
-  playground.pick(moment.choice);
+  playground.select(moment.choice);
 }

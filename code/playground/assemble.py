@@ -22,6 +22,8 @@ from html import escape
 from pathlib import Path
 from shutil import which
 
+from challenges import challenges
+
 HERE = Path(__file__).resolve().parent
 
 
@@ -145,7 +147,8 @@ def main():
     pieces = pieces_of_source(root, table)
     import plain_acting  # beside regions.py
     props = {"acting": table, "plainActing": plain_acting.table(), "presets": presets,
-             "pieces": pieces | plain_acting.pieces(), "bugs": bugs_of(root)}
+             "pieces": pieces | plain_acting.pieces(), "bugs": bugs_of(root),
+             "challenges": challenges()}
     module = packed(Path(args.module), args.publish)
     script = (Path(args.bundle) / "page.js").read_text(encoding="utf-8")
     letters = (Path(args.bundle) / "letters.js").read_text(encoding="utf-8")

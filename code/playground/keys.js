@@ -6,7 +6,7 @@ import { h } from '../drawing/html.js';
 import { LetterKeys } from '../drawing/letter_keys.js';
 
 const moves = [
-  ['Space', 'play or pause; at the end, keep simulating'],
+  ['Space', 'play or pause'],
   ['← →', 'previous or next event'],
   ['Home End', 'go to the start or the end'],
   ['1 … 9', 'select server 1 to 9'],
@@ -84,6 +84,7 @@ export class Keys {
       move();
       return true;
     }
+    if (key.length > 1) return false;
     if (/^[1-9]$/.test(key)) return this.#server(`S${key}`);
     playground.settle();
     const action = playground.acts.actionFor(key);
@@ -101,8 +102,8 @@ export class Keys {
       End: () => playground.goTo(playground.rehearsal.length),
       '[': () => this.#message(-1),
       ']': () => this.#message(1),
-      r: () => playground.acts.command?.isConnected && playground.acts.command.focus(),
-      '/': () => playground.acts.field.focus(),
+      r: () => playground.choice?.kind === 'server' && playground.showActions().command?.focus(),
+      '/': () => playground.showActions().field.focus(),
       '?': () => this.sheet.showModal(),
     };
   }

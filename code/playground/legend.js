@@ -1,5 +1,5 @@
 /**
- * The legend for the log entries in the picture of the cluster.
+ * The legend for the picture of the cluster.
  */
 
 import { h } from '../drawing/html.js';
@@ -19,8 +19,10 @@ export function legend() {
   return h(
     'p',
     { class: 'log-legend' },
-    item('1:command', 'log entry from term 1'),
-    item('1:-', 'empty entry (no-op)'),
+    item('1:command', 'entry from term 1'),
+    item('1:no-op', 'empty entry'),
     item('filled', 'committed', true),
+    h('span', { class: 'ring-legend is-timer' }, 'election timer'),
+    h('span', { class: 'ring-legend' }, 'heartbeat'),
   );
 }

@@ -12,6 +12,7 @@
  *                     on the one that shows it
  *     data-layout     "full", or "small" for the middle of a text
  *     data-full       the URL of playground.html, which a small playground then links to
+ *     data-clock      "manual": it starts paused, and pauses at the end of its scenario
  *
  * The module is compiled once and shared; it is neither read nor compiled before one of them is in
  * sight. What stands in the element stays there if the page cannot run it.
@@ -21,6 +22,7 @@ import { changeLight } from '../drawing/light.js';
 import { load as loadFile } from '../drawing/load.js';
 import { openMoment } from './address.js';
 import { nodeText, withBeginning } from './beginning.js';
+import { bookLink } from './book_link.js';
 import { openModule } from './module.js';
 import { Playground } from './playground.js';
 import { fromBase64, scenarioOf, unpacked } from './share.js';
@@ -77,7 +79,8 @@ async function start(element) {
     const { layout = 'small', full } = element.dataset;
     const shared = layout === 'full' ? await scenarioOf(location.hash) : null;
     const { text, bug } = shared?.text ? shared : scenarioFor(element.dataset, props);
-    element.playground = new Playground(element, { stage, props, text, bug, layout, full });
+    const manual = element.dataset.clock === 'manual';
+    element.playground = new Playground(element, { stage, props, text, bug, layout, full, manual });
     if (shared?.damaged) element.playground.settings.warn(`${damaged} ${instead}`);
     else if (shared) openMoment(element.playground);
     element.dataset.state = 'ready';
@@ -95,6 +98,7 @@ async function handOver(trial, { text, node }) {
   const mine = document.createElement('div');
   mine.className = 'raft-playground';
   Object.assign(mine.dataset, { scenario: text, node, layout: 'small', full: trial.dataset.full });
+  mine.dataset.clock = 'manual'; // a heartbeat would spoil the task
   trial.replaceWith(mine);
   await start(mine);
   mine.playground?.goTo(mine.playground.rehearsal.length);
@@ -147,6 +151,9 @@ function giveUp() {
 const begin = typeof WebAssembly === 'undefined' ? giveUp : watch;
 if (document.readyState === 'loading') addEventListener('DOMContentLoaded', begin);
 else begin();
+
+document.querySelector('.playground-page .top p')
+  ?.after(bookLink('docs/index.html', 'Read the book') ?? '');
 
 for (const button of document.querySelectorAll('[data-theme-switch]')) {
   button.addEventListener('click', () => {

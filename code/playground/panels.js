@@ -10,6 +10,7 @@
  */
 
 import { h } from '../drawing/html.js';
+import { say } from '../drawing/svg.js';
 import { speeds } from '../player/playback.js';
 import { legend } from './legend.js';
 
@@ -35,6 +36,7 @@ export class Panels {
       settings.root,
       lamps.root,
       this.#stage(),
+      pieces.challenges.root,
       h('div', { class: 'tabs', role: 'tablist', 'aria-label': 'Views' }, this.tabs),
       this.panes,
       panel('acts', lamps.report, acts.root),
@@ -56,14 +58,15 @@ export class Panels {
     }
   }
 
-  show({ caption, now, more, clock, place, speed, plays, begins, mistakes }) {
+  show({ caption, now, isError, more, clock, place, speed, plays, begins, mistakes }) {
     if (this.caption.textContent !== caption) this.caption.textContent = caption;
     if (this.now.textContent !== now + more) this.now.replaceChildren(now, h('span', {}, more));
-    this.now.setAttribute('aria-live', plays ? 'off' : 'polite');
+    this.now.classList.toggle('is-error', isError);
+    this.now.setAttribute('aria-live', plays && !isError ? 'off' : 'polite');
     this.clock.textContent = clock;
     this.place.textContent = place;
-    this.speed.value = speed;
-    this.play.textContent = plays ? '❚❚' : '▶';
+    if (speed !== this.shownSpeed) this.speed.value = this.shownSpeed = speed;
+    say(this.play, plays ? '❚❚' : '▶');
     this.play.setAttribute('aria-label', plays ? 'Pause' : 'Play');
     this.begin.hidden = !begins;
     this.#showMistakes(mistakes);
@@ -86,7 +89,14 @@ export class Panels {
     const { ring, timeline } = this.pieces;
     ring.root.append(this.begin);
     const controls = h('div', { class: 'transport' }, timeline.root, this.#buttons());
-    const all = [this.caption, ring.root, legend(), this.now, controls];
+    const quick = h(
+      'div',
+      { class: 'quick' },
+      this.pieces.quick.root,
+      h('button', { class: 'undo', click: this.does.undo }, 'Undo'),
+      h('button', { class: 'start-over', click: this.does.startOver }, 'Start over'),
+    );
+    const all = [this.caption, ring.root, legend(), this.now, quick, controls];
     return h('section', { class: 'stage-panel', 'aria-label': 'Cluster' }, all);
   }
 
@@ -105,11 +115,11 @@ export class Panels {
     return h(
       'div',
       { class: 'buttons' },
-      button('«', 'Go to the start', 'Home', does.first),
+      button('«', 'Go to the start', 'Home', does.first, 'to-edge'),
       button('‹', 'Previous event', '←', does.back),
       this.play,
       button('›', 'Next event', '→', does.on),
-      button('»', 'Go to the end', 'End', does.last),
+      button('»', 'Go to the end', 'End', does.last, 'to-edge'),
       this.speed,
       button('?', 'Keyboard shortcuts', '?', does.keys, 'keys-button'),
       this.place,

@@ -100,6 +100,12 @@ export class Rehearsal {
     return this.#change(line, () => this.stage.act(line));
   }
 
+  /** Removes the last statement, and the expectations that were added after it. */
+  undo() {
+    const last = this.beats.findLast(({kind}) => kind !== 'met');
+    if (last) this.edit(`${this.text.split('\n').slice(0, last.line - 1).join('\n')}\n`);
+  }
+
   /** Lets time pass from here. */
   advance(microseconds) {
     const whole = Math.max(1, Math.round(microseconds));
@@ -180,7 +186,8 @@ export class Rehearsal {
       return false;
     }
     this.#take(lines);
-    this.#read(anew ? 0 : before.length);
+    // Reading takes time in proportion to the whole run, and most frames bring no event.
+    if (anew || this.beats.at(-1)?.events !== length) this.#read(anew ? 0 : length);
     this.text = this.stage.text();
     if (anew) this.#fork(label, before);
     Object.assign(this.branch, {text: this.text, untouched: false});

@@ -13,14 +13,13 @@ const enough = 14; // units of the ring that a hand moves before it is a drag
 const near = 62; // of another server, to be with it
 
 export class RingPanel {
-  /** `pick` hears what is chosen, `act` a line of the scenario; `still` is called before a drag, so
-   * that nothing moves under the hand. */
-  constructor({ pick, act, still }) {
-    Object.assign(this, { act, still });
+  /** `pick` hears what is chosen, `act` a line of the scenario. */
+  constructor({ pick, act }) {
+    this.act = act;
     this.svg = make('svg');
     this.hint = h('p', { class: 'drag-hint', hidden: true });
     this.root = h('div', { class: 'ring-box' }, this.svg, this.hint);
-    this.ring = new Ring(this.svg, { pick: (what) => this.drag || pick(what) });
+    this.ring = new Ring(this.svg, { pick: (what) => this.drag || pick(what), inRows: true });
     this.ghost = this.svg.appendChild(
       make(
         'g',
@@ -69,10 +68,7 @@ export class RingPanel {
     const at = this.#place(event);
     const way = Math.hypot(at.x - this.hold.from.x, at.y - this.hold.from.y);
     if (!this.drag && way < enough) return;
-    if (!this.drag) {
-      this.svg.setPointerCapture(event.pointerId);
-      this.still();
-    }
+    if (!this.drag) this.svg.setPointerCapture(event.pointerId);
     this.drag = { at, ...this.#dropAt(at) };
     set(this.ghost, { transform: `translate(${at.x} ${at.y})`, visibility: 'visible' });
     say(this.ghost.lastChild, this.hold.name);

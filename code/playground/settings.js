@@ -12,15 +12,15 @@ const noRoom = `This field allows at most ${mostServers} servers. With raft run,
 
 export class Settings {
   /** `choose` hears a line for the beginning and what it is called, `act` one for now, `open` a
-   * scenario to begin with, `letLoose` a bug. */
-  constructor({ catalogue, presets, bugs, choose, act, open, letLoose }) {
+   * scenario to begin with, `letLoose` a bug. `extras` are controls to show after the scenario. */
+  constructor({ catalogue, presets, bugs, choose, act, open, letLoose, extras }) {
     Object.assign(this, { catalogue, bugs });
     this.scenarios = [...presets, ...bugs.filter(({ text }) => text)];
     const change = (make) => (event) => make(event.target);
     this.preset = h(
       'select',
       { change: change(({ value }) => value && open(this.scenarios[Number(value)])) },
-      h('option', { value: '' }, 'choose…'),
+      h('option', { value: '' }, 'Scenarios…'),
       presets.map(({ name, about }, i) => h('option', { value: i, title: about }, name)),
       byGroup(this.scenarios.slice(presets.length), ({ name, does }, i) =>
         h('option', { value: presets.length + i, title: does }, unhyphened(name)),
@@ -82,6 +82,7 @@ export class Settings {
       'div',
       { class: 'settings' },
       labelled('begin', 'Scenario', this.preset),
+      extras,
       labelled('node', 'Node', this.node),
       labelled('without', 'Disable', this.rule),
       labelled('servers', 'Servers', this.servers),
@@ -101,10 +102,11 @@ export class Settings {
   /** Shows what the text says; the network as it is now. */
   show({ node, without, bug, servers, seed }, network, text) {
     const known = this.scenarios.findIndex(
-      (one) => one.text === text && (one.does ? one.name : '') === bug,
+      (one) => text.startsWith(one.text) && (one.does ? one.name : '') === bug,
     );
-    this.preset.value = known < 0 ? '' : known;
-    this.preset.options[0].textContent = known < 0 && text.length > 30 ? 'custom' : 'choose…';
+    // Setting the value while the menu is open would move the user's highlight.
+    if (known !== this.known) this.preset.value = known < 0 ? '' : known;
+    this.known = known;
     const key = JSON.stringify([node, without, bug, servers, seed, network]);
     if (key === this.key) return;
     this.key = key;

@@ -31,7 +31,7 @@ export class Trial {
     for (const name of parts) this[name] = root.querySelector(`.trial-${name}`);
     const svg = make('svg', { 'aria-hidden': 'true' }); // the captions tell it
     this.picture.replaceChildren(svg);
-    this.ring = new Ring(svg, { pick: null });
+    this.ring = new Ring(svg, { pick: null, inRows: true });
     this.switch.addEventListener('click', () => this.decide(!this.on));
     this.play.addEventListener('click', () => this.playback.toggle());
     this.yours.addEventListener('click', () => yours(this.#beginning()));

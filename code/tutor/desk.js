@@ -141,6 +141,7 @@ export class Desk {
   async play() {
     this.stage?.remove();
     this.stage = h('div', { class: 'raft-playground', 'data-scenario': this.mine });
+    this.stage.dataset.clock = 'manual';
     if (this.exercise.bug) this.stage.dataset.bug = this.exercise.bug;
     this.form.after(this.stage);
     const { playground } = this.root.dataset;

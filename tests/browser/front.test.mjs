@@ -91,10 +91,22 @@ for (const viewport of [laptop, phone]) {
   scene(`at ${viewport.width} pixels the first screen says Raft and explains the log entries`,
     { viewport }, async (page) => {
       assert.match(await page.title(), /Raft/);
-      for (const [selector, words] of [['h1', /Raft/], ['.log-legend', /term 1\s+1:-\s+empty/]]) {
+      for (const [selector, words] of [['h1', /Raft/], ['.log-legend', /term 1\s+1:no-op\s+empty/]]) {
         assert.match(await page.innerText(`article ${selector}`), words);
         await assertOnScreen(page, `article ${selector}`);
       }
+    });
+}
+
+for (const viewport of [laptop, phone]) {
+  scene(`at ${viewport.width} pixels the saved booking is in every log, on one screen with Ada`,
+    { viewport }, async (page) => {
+      await page.click('.trial-switch');
+      await over(page);
+      const cells = await page.locator('.trial-picture [data-index="2"] text').allTextContents();
+      assert.deepEqual(cells, Array(5).fill('1:book 7A Ada'));
+      for (const part of ['.trial-picture', '.trial-talk li:last-child'])
+        await assertOnScreen(page, part);
     });
 }
 
@@ -105,16 +117,17 @@ async function follow(page, steps) {
   for (const step of steps) {
     await settled(page);
     if (/^S\d$/.test(step)) await page.click(`.raft-playground .disc[data-name=${step}]`);
-    else await page.locator('.acts').getByRole('button', { name: step, exact: true }).click();
+    else await page.getByRole('button', { name: step, exact: true }).first().click();
   }
   await settled(page);
 }
 
 for (const { name, path, line, steps, candidate } of [
   { name: 'the front page', path: file, line: 'if (!is_up_to_date(request)) grant = false;',
-    steps: ['S5', 'Restart', 'Time out', 'Deliver all'], candidate: 'S5' },
+    steps: ['S5', 'Restart', 'S5', 'Time out', 'Deliver all'], candidate: 'S5' },
   { name: 'the five minutes', path: fiveMinutes, line: 'log = saved.log;',
-    steps: ['S2', 'Crash', 'Restart', 'Heal', 'S3', 'Time out', 'Deliver all'], candidate: 'S3' },
+    steps: ['S2', 'Crash', 'S2', 'Restart', 'Heal', 'S3', 'Time out', 'Deliver all'],
+    candidate: 'S3' },
 ]) {
   const options = { file: path, clock: false, ...still };
 
@@ -140,7 +153,8 @@ for (const { name, path, line, steps, candidate } of [
         const task = await page.innerText('.telling');
         assert.match(task, new RegExp(steps.join('.*')), 'these are the steps that it asks for');
         assert.match(await page.innerText('.report h2'), new RegExp(`violated by ${candidate}`));
-        await assertOnScreen(page, '.report h2');
+        assert.match(await page.innerText('.now'), /Leader Completeness is violated/);
+        await assertOnScreen(page, '.now');
         const lamps = page.locator('.lamps [data-lamp]:visible');
         assert.deepEqual(await lamps.allInnerTexts(), ['Leader Completeness']);
         const { x, width } = await lamps.boundingBox();

@@ -163,12 +163,21 @@ export const inPlayer = (name, { scenario, ...options }, visitor) =>
 export const hashOf = (text) => `#t=${Buffer.from(text).toString('base64url')}`;
 
 /** A test in the playground, or in `options.file` which embeds it, once it is ready; it begins with
- * the text `options.text`. */
+ * the text `options.text`, paused at its start and with its tools shown, unless `options.paused`
+ * or `options.tools` is false. */
 export const inPlayground = (name, { text, file = playground, ...options }, visitor) =>
   test(name, { skip: noPlayground }, () => {
     const hash = text === undefined ? '' : hashOf(text);
     return visit(file, { hash, ...options }, async (page) => {
       await page.waitForSelector('.raft-playground[data-state=ready]');
+      await page.evaluate(({ paused = true, tools = true }) => {
+        const first = document.querySelector('.raft-playground').playground;
+        if (paused && first.clock.running) {
+          first.pause();
+          first.rehearsal.open(first.opened.text, 'original', first.opened.bug);
+        }
+        if (tools) first.showTools(true);
+      }, { paused: options.paused, tools: options.tools });
       await settled(page);
       await visitor(page);
     });

@@ -67,9 +67,10 @@ const drag = async (page, name, x, y) => {
 };
 
 scene(
-  'it opens with the first scenario at its beginning, and plays it',
+  'it opens a scenario at its beginning, and plays it',
   { scenario: null },
   async (page) => {
+    await page.selectOption('.setting-begin select', { label: 'A booking survives a crash' });
     assert.match(await text(page), /title "A booking survives a crash"/);
     assert.equal(await page.locator('.ring .server').count(), 5);
     assert.match(await page.innerText('.telling'), /^Five servers run Raft/);
@@ -87,13 +88,13 @@ const shownLamps = (page) => page.locator('.lamps [data-lamp]:visible').allInner
 const shownPanes = (page) =>
   page.locator('.panel:visible').evaluateAll((panes) => panes.map((pane) => pane.dataset.panel));
 
-scene('it opens on a complete Raft, with two panes, five lamps and a legend',
+scene('it runs a complete Raft, and its tools are two panes, five lamps and a legend',
   { scenario: null, viewport: laptop }, async (page) => {
     assert.match(await page.innerText('h1'), /Raft/);
     assert.equal(await page.inputValue('.setting-node select'), 'plain-membership');
     assert.deepEqual(await shownPanes(page), ['acts', 'scenario']);
     assert.equal((await shownLamps(page)).length, 5);
-    assert.match(await page.locator('.log-legend:visible').innerText(), /1:-\s+empty entry/);
+    assert.match(await page.locator('.log-legend:visible').innerText(), /1:no-op\s+empty entry/);
     await page.getByRole('button', { name: 'Show all 11' }).click();
     assert.equal((await shownLamps(page)).length, 11);
     await page.getByRole('button', { name: 'Show all panes' }).click();
@@ -428,7 +429,7 @@ scene('an address that is damaged is not taken for none', { scenario: null }, as
   await visit(playground, { hash: damaged }, async (other) => {
     await other.waitForSelector('.raft-playground[data-state=ready]');
     assert.match(await other.innerText('.warning'), /cannot be read[^]*The default scenario/);
-    assert.match(await text(other), /title "A booking survives a crash"/);
+    assert.match(await text(other), /title "Free play"/);
   });
 });
 
@@ -564,7 +565,8 @@ test(
   'two in one page share the module, and each begins when it is in sight',
   { skip },
   async () => {
-    await visit(embeds, { beside: true, viewport: { width: 900, height: 700 } }, async (page) => {
+    const options = { beside: true, reducedMotion: 'reduce', viewport: { width: 900, height: 700 } };
+    await visit(embeds, options, async (page) => {
       const [first, second] = await page.locator('.raft-playground').all();
       await page.waitForSelector('.raft-playground[data-state=ready]');
       assert.equal(await second.getAttribute('data-state'), null);

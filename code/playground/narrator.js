@@ -1,0 +1,82 @@
+/**
+ * One sentence on the latest event that matters: an election, a fault, or a command's progress.
+ * Heartbeats and single messages go by too fast to read about.
+ */
+
+import { cellText } from '../drawing/words.js';
+
+export class Narrator {
+  /** @param {import('../drawing/model.js').Model} model a run, which may still grow */
+  constructor(model) {
+    this.model = model;
+    this.read = model.beginning;
+    /** @type {{ n: number, topic: string, text: string }[]} */
+    this.sentences = [];
+  }
+
+  /**
+   * @param {number} n
+   * @returns {{ topic: string, text: string }[]} the sentences on the first n events
+   */
+  upTo(n) {
+    for (; this.read < n; ++this.read) {
+      const event = this.model.events[this.read];
+      const describe = descriptions[event.kind];
+      const text = describe?.(event, this.model.at(this.read).servers);
+      if (text) this.sentences.push({ n: this.read + 1, topic: event.kind, text });
+    }
+    return this.sentences.filter((sentence) => sentence.n <= n);
+  }
+}
+
+const list = new Intl.ListFormat('en-GB');
+const commands = (entries) => entries.filter(({ kind }) => kind === 'command');
+const andMore = ({ length }) => (length > 1 ? ` and ${length - 1} more` : '');
+const quoted = (entries) => `“${entries[0].command}”${andMore(entries)}`;
+
+// Each takes an event and the servers just before it.
+const descriptions = {
+  role_changed({ server, role, term }, servers) {
+    const before = servers.get(server);
+    if (role === 'candidate') return `${server} starts an election for term ${term}.`;
+    if (role === 'leader') return term ? `${server} wins the election and leads term ${term}.` : '';
+    if (before.role !== 'leader') return '';
+    return `${server} ${term > before.term ? `learns of term ${term} and ` : ''}steps down.`;
+  },
+  voted: ({ server, candidate, term }) =>
+    server === candidate ? '' : `${server} votes for ${candidate} in term ${term}.`,
+  appended({ server, entries }, servers) {
+    const added = commands(entries);
+    if (added.length === 0 || servers.get(server).role !== 'leader') return '';
+    return `${server} appends ${quoted(added)} to its log, and starts to replicate it.`;
+  },
+  committed({ server, index }, servers) {
+    const { role, log, commit } = servers.get(server);
+    const entries = commands(log.range(commit + 1, index));
+    if (role !== 'leader' || entries.length === 0) return '';
+    const last = entries.at(-1);
+    const copies = [...servers.values()].filter((one) => one.log.at(last.index)?.term === last.term);
+    return `${server} commits ${quoted(entries)}, stored on ${copies.length} of ${servers.size} ` +
+      'servers.';
+  },
+  truncated({ server, first }, servers) {
+    const entries = servers.get(server).log.range(first);
+    if (entries.length === 0) return '';
+    return `${server} deletes “${cellText(entries[0]).replace(/:-$/, ':no-op')}”` +
+      `${andMore(entries)}, because the leader’s log differs at index ${first}.`;
+  },
+  crashed: ({ server }, servers) =>
+    servers.get(server).role === 'leader'
+      ? `The leader, ${server}, crashes. Its heartbeats stop, so the election timers run down.`
+      : `${server} crashes.`,
+  stopped: ({ server }) => `${server} stops.`,
+  restarted: ({ server }) => `${server} restarts from its disk.`,
+  paused: ({ server }) => `${server} is frozen, with its timers.`,
+  resumed: ({ server }) => `${server} resumes.`,
+  joined: ({ server }) => `A new server, ${server}, starts.`,
+  snapshot_installed: ({ server }) => `${server} installs the leader’s snapshot.`,
+  link_cut: ({ from, to }) => `Messages from ${from} no longer reach ${to}.`,
+  partitioned: ({ groups }) =>
+    `A partition separates ${groups.map((group) => list.format(group)).join(' from ')}.`,
+  healed: () => 'The network heals, so messages get through again.',
+};

@@ -1,0 +1,34 @@
+/**
+ * Suggests what to try next, where a scenario has no caption.
+ */
+
+import { leaderOf } from '../drawing/ring.js';
+
+/**
+ * @param {any} state the cluster, as in drawing/model.js
+ * @param {Set<string>} seen the topics of the narrator's sentences so far (narrator.js)
+ * @param {boolean} hasLogs false for the nodes of chapter 2
+ * @returns {string}
+ */
+export function suggestion(state, seen, hasLogs) {
+  const servers = [...state.servers.values()];
+  const down = servers.filter(({ up }) => !up);
+  const leader = leaderOf(servers);
+  if (state.violation) return 'The run has stopped. Step back to try something else, or start over.';
+  if (2 * down.length >= servers.length) {
+    return 'Raft needs a majority of its servers. Click a crashed server and restart it.';
+  }
+  if (state.links.groups) {
+    return hasLogs
+      ? 'Only a side with a majority can commit. Book a seat and watch the logs, then press Heal.'
+      : 'Only a side with a majority can elect a leader. Press Heal to end the partition.';
+  }
+  if (!leader) return 'There is no leader. A server starts an election when its timer runs out.';
+  if (!seen.has('crashed')) return `${leader.name} is the leader. Click it, and crash it.`;
+  if (hasLogs && !seen.has('committed')) return 'Press “Book a seat”, and watch the logs.';
+  if (down.length > 0) return `Click ${down[0].name} and restart it, to see it catch up.`;
+  if (!seen.has('partitioned')) {
+    return `Partition the network: drag ${leader.name} away, or click it and choose Partition.`;
+  }
+  return 'Keep breaking things, or choose a scenario or a challenge above.';
+}
