@@ -10,14 +10,14 @@ WIDTH = 76
 
 
 def figure_as_text(block: str) -> str:
-    """Markdown with each panel's title and rows, or "" if the block has no picture."""
-    image = re.search(r"!\[(.*)\]\(", block)
+    """Markdown with each panel's title and rows and the caption, or "" without a picture."""
+    image = re.search(r"!\[(.*)\]\(.*\n*([^<]*)", block)
     if not image:
         return ""
     sentences = re.split(r"(?<=\.) ", re.sub(r"\\(.)", r"\1", image[1]))
     groups = groupby(sentences, lambda sentence: bool(ROW.match(sentence)))
-    return "".join((aligned(list(group)) if are_rows else " ".join(group)) + "\n\n"
-                   for are_rows, group in groups)
+    parts = [aligned(list(group)) if are_rows else " ".join(group) for are_rows, group in groups]
+    return "\n\n".join((*parts, image[2].strip(), ""))
 
 
 def aligned(rows: list[str]) -> str:

@@ -54,7 +54,7 @@ inBook('a scenario is written, fails, and is solved; it is kept, and leaves as a
     await page.goto(`file://${join(book, 'chapters/02-election/chapter.html')}`);
     await page.getByText(/1 of \d+ exercises solved/).waitFor();
     await page.goto(`file://${join(book, 'docs/exercises.html')}`);
-    const card = page.locator('.exercise-card', { hasText: 'Exercise 2.3:' });
+    const card = page.locator('.exercise-card', { hasText: 'Exercise 2b:' });
     await card.getByText('✓ solved').waitFor();
     await page.evaluate(() => localStorage.setItem('raft-own-raft-source', '// my Raft'));
     const download = page.waitForEvent('download');
@@ -135,7 +135,8 @@ inBook('the list has a heading for each chapter, above the exercises of that cha
       cards.map((card) => [card.innerText, card.closest('section').querySelector('h2').innerText]));
     assert.equal(new Set(places.map(([, heading]) => heading)).size, 14);
     for (const [card, heading] of places) {
-      assert.match(heading, new RegExp(`^Chapter ${/Exercise (\d+)\./.exec(card)[1]}: \\w`));
+      const chapter = /Exercise (\d+)[a-z]/.exec(card)?.[1];
+      assert.match(heading, new RegExp(chapter ? `^Chapter ${chapter}: \\w` : '^More exercises'));
     }
   });
 
@@ -149,7 +150,7 @@ inBook('what needs a compiler says what to type, and copies it', pageOf(vote), {
 
 inBook('without JavaScript the terminal is named, and nothing that does not work',
   pageOf(candidates), { javaScriptEnabled: false }, async (page) => {
-    assert.ok(await page.getByText('./learn exercise start 2.1').isVisible());
+    assert.ok(await page.getByText('./learn exercise start 2a').isVisible());
     assert.ok(await page.locator('.exercise-sheet').isVisible());
     assert.equal(await page.locator('.exercise-desk').isVisible(), false);
   });

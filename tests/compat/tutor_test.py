@@ -1,15 +1,16 @@
-"""The tutor accepts readers' my/ directories from releases 7a99c81, 94f2edb6 and aea6053c.
+"""The tutor accepts readers' my/ directories from earlier releases.
 
 The C++ solutions in them are built and run by the compat.exercise-* tests.
 """
 
+import json
 import shutil
 import subprocess
 import sys
 import unittest
 from pathlib import Path
 
-from raft_program import HERE, ROOT, ProgramTest
+from raft_program import HERE, RAFT, ROOT, ProgramTest
 
 MY = HERE / "7a99c81/my"
 
@@ -94,6 +95,53 @@ class ReleaseAea6053c(TutorTest):
         programs = sorted(self.folder.glob("my/[0-9]*/*"))
         self.assertEqual(len(programs), 17)
         self.check_saved_programs(programs)
+
+
+class Release80886f32(TutorTest):
+    """The last release without a main path. Its reader has solved all 102 exercises."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        subprocess.run(["tar", "-xJf", HERE / "80886f32/my.tar.xz"], cwd=self.folder, check=True)
+        self.exercises = sorted(self.folder.glob("my/[0-9]*/*"))
+        self.texts = [folder for folder in self.exercises if not any(folder.glob("*.h"))]
+        self.assertEqual((len(self.exercises), len(self.texts)), (102, 57))
+
+    def grade(self, *options: str) -> dict[str, int]:
+        """The points for each exercise, without the solutions that need a compiler."""
+        room, report = self.folder / "class", self.folder / "grades.json"
+        shutil.copytree(self.folder / "my", room / "ada", dirs_exist_ok=True,
+                        ignore=shutil.ignore_patterns("*.h", "*.cpp"))
+        done = subprocess.run([sys.executable, "-B", ROOT / "exercises/grader/grade.py", room,
+                               "-o", report, *options], capture_output=True, check=False)
+        self.assertEqual(done.returncode, 1, done.stderr)
+        results = json.loads(report.read_bytes())["students"][0]["results"]
+        return {one["item"]: one["points"] for one in results if one["item"].startswith("exercise")}
+
+    def test_progress_is_kept_and_leads_to_the_first_new_exercise(self) -> None:
+        self.assertIn("1c is next", self.check_progress())
+
+    def test_selections_keep_their_exercises_order_and_points(self) -> None:
+        points = [(f"exercise {number(one)}", int(one in self.texts)) for one in self.exercises]
+        self.assertEqual([*self.grade().items()], points)
+        self.assertEqual([*self.grade("--exercises", "3").items()], points[13:22])
+
+    def test_old_solutions_count_on_the_main_path(self) -> None:
+        self.assertEqual(self.grade("--exercises", "3a-3c"),
+                         {"exercise 3a": 0, "exercise 3b": 1, "exercise 3c": 1})
+
+    def test_a_saved_program_keeps_its_number_and_all_its_files(self) -> None:
+        self.check_saved_programs([one for one in self.exercises if (one / "raft.h").exists()])
+
+    def test_the_runs_of_break_exercises_accept_the_old_rule_names(self) -> None:
+        for name, rule, violated in (
+                ("04-safety/02-fallen-behind", "ElectionRestriction", "Leader Completeness"),
+                ("04-safety/05-forgetful", "Durability", "Leader Completeness"),
+                ("10-availability/03-heard-and-deaf", "CheckQuorum", "Progress")):
+            done = subprocess.run([RAFT, "run", ROOT / "exercises" / name / "run.raft", "--without",
+                                   rule], encoding="utf-8", capture_output=True, check=False)
+            self.assertEqual(done.returncode, 1, done.stderr)
+            self.assertIn(violated, done.stdout)
 
 
 def number(exercise: Path) -> str:

@@ -15,7 +15,7 @@ sys.path.insert(0, str(ROOT / "exercises/tutor"))
 import verdict  # noqa: E402
 
 SOURCES = ROOT / "tests/exercises/crashing"
-EXERCISE = SimpleNamespace(target="crashing-exercise", number="1.1", starter=None, solution=None)
+EXERCISE = SimpleNamespace(target="crashing-exercise", label="1.1", starter=None, solution=None)
 OUT_OF_RANGE = "Reason: an index is out of range"
 REASONS = {
     "vector": OUT_OF_RANGE,

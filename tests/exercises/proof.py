@@ -16,11 +16,14 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / "exercises/tutor"), str(ROOT / "tests/house")]
+sys.path.append(str(ROOT / "exercises/grader"))
 
 import program  # noqa: E402
 import verdict  # noqa: E402
 from clauses import tests_of  # noqa: E402
 from exercise import HELP, BadExercise, all_exercises  # noqa: E402
+from main_path import main_path, more_exercises  # noqa: E402
+from selection import select_exercises  # noqa: E402
 
 FILES = {"exercise.toml", "exercise.md", "hints.md", "discussion.md", "starter", "solution"}
 
@@ -32,11 +35,11 @@ def file_complaints(exercise, clauses):
     there = {path.name for path in exercise.folder.iterdir()}
     wanted = FILES | ({"test.cpp"} if exercise.in_cpp else set())
     wanted -= {"starter"} if exercise.extends else set()
-    wanted |= {"run.raft"} if exercise.scenario == "run.raft" else set()
+    wanted |= {exercise.scenario} if exercise.scenario and "/" not in exercise.scenario else set()
     wanted |= {"run.txt"} if exercise.kind == "break" and exercise.test else set()
     for name in sorted(wanted - there):
         yield f"lacks {name}"
-    for name in sorted(there - wanted - {"old-questions.txt", "run.svg"}):
+    for name in sorted(there - wanted - {"old-questions.txt", exercise.scenario.replace(".raft", ".svg")}):
         yield f"has a stray {name}"
     if wanted - there:
         return
@@ -50,7 +53,7 @@ def file_complaints(exercise, clauses):
             yield f"has no {file.parent.name}/{file.name}"
             return
     try:
-        if exercise.starter.read_text(encoding="utf-8") == exercise.solved_text():
+        if exercise.starter_text() == exercise.solved_text():
             yield "begins with its solution"
     except BadExercise as problem:
         yield f"has a diff that no longer applies: {problem}"
@@ -137,7 +140,8 @@ def truth_complaints(exercise):
     """Whether the experiments that the solution rests on come out as stated. `"B: x; y"` runs the
     exercise's scenario up to the note that begins with (B), and then x and y; "end" is its end. A
     kind "break" is tried without its rule, and with it after a plus: `"B+: x; y"`."""
-    if exercise.test and exercise.test not in tests_of(ROOT):
+    is_script = (Path(__file__).parent / exercise.test).is_file()
+    if exercise.test and not is_script and exercise.test not in tests_of(ROOT):
         yield f"rests on a test {exercise.test} that there is not"
     elif exercise.kind in ("read", "break") and not exercise.truth and not exercise.test:
         yield "rests on nothing: exercise.toml lacks truth = [...], or test"
@@ -180,6 +184,30 @@ def map_complaints(exercises, clauses):
             yield f"{name} names the clause '{clause}', which does not name it in docs/clauses.toml"
 
 
+def path_complaints(exercises):
+    """Whether each chapter has a main path on its own code, and lists it in order."""
+    plans = (ROOT / "docs/teaching.md").read_text(encoding="utf-8")
+    for cell, minutes in re.findall(r"\| (\d+[a-f][^|]*) \((\d+)\) \|", plans):
+        total = sum(one.minutes for one in select_exercises(exercises, [cell], True))
+        if total != int(minutes):
+            yield f"docs/teaching.md: {cell} take {total} minutes, not {minutes}"
+    for chapter in sorted({one.chapter for one in exercises}):
+        own = [one for one in exercises if one.chapter == chapter]
+        path = main_path(own)
+        if len(path) < 3 or [one.step for one in path] != list("abcdef")[:len(path)]:
+            yield f"{chapter} needs three to six steps, lettered from a without a gap"
+        if not any(one.is_judged_anywhere for one in path):
+            yield f"{chapter} has no step that works in the browser"
+        text = (ROOT / "chapters" / chapter / "chapter.md").read_text(encoding="utf-8")
+        cards = re.findall(r"<!-- exercise (\S+) -->", text.partition("\n## Exercises\n")[2])
+        if cards != [one.folder.name for one in path + more_exercises(own)]:
+            yield f"{chapter} must list its main path in order, and then its other exercises"
+        for one in path:
+            for file in one.folder.rglob("*.raft"):
+                if not re.search(r"(?m)^node (plain|naive)-", file.read_text(encoding="utf-8")):
+                    yield f"{file} is on the main path, so it needs a plain node"
+
+
 def known_clauses():
     """The exercises of each clause, by its id."""
     file = ROOT / "docs/clauses.toml"
@@ -192,12 +220,14 @@ def main():
     word = sys.argv[1]
     exercises = all_exercises()
     if word not in ("--all", "--pages"):
-        exercises = [e for e in exercises if e.number == word]
+        exercises = [e for e in exercises if word in (e.number, e.label)]
     if not exercises:
         print(f"there is no exercise {word}")
         return 1
     clauses = known_clauses()
-    gaps = list(map_complaints(exercises, clauses)) if word in ("--all", "--pages") else []
+    gaps = []
+    if word in ("--all", "--pages"):
+        gaps = [*map_complaints(exercises, clauses), *path_complaints(exercises)]
     print("".join(gap + "\n" for gap in gaps), end="")
     proofs = []
     if "--starter" not in sys.argv:

@@ -89,8 +89,9 @@ class Looks(unittest.TestCase):
 
     def test_a_task_names_the_command_for_its_run_and_has_no_stored_text(self):
         goals = {exercise.number: exercise.goal() for exercise in all_exercises()}
-        self.assertIn("```text\n./learn run diagrams/04-safety/figure-8.raft --transcript\n```",
+        self.assertIn("./learn run exercises/04-safety/04-old-entries/figure-8.raft --transcript\n",
                       goals["4.4"])
+        self.assertRegex(goals["4.4"], r"(?s)\n\(b\) S1 .*\nS5 \(leader\): +1:no-op, 2:no-op\n")
         for number, goal in goals.items():
             self.assertNotRegex(goal, r"<!--|<details>|!\[|```\{", number)
 
@@ -210,6 +211,10 @@ class TheSetting(unittest.TestCase):
                       if line.startswith("E[") and "tweak:" not in line]
             self.assertEqual(errors, [])
 
+    def test_a_name_is_looked_up_only_in_the_included_headers(self):
+        starter = load(ROOT / "exercises/12-security/03-may-i").starter
+        self.assertEqual([*setting.homes_of_types(starter)], ["code/store/requests.h"])
+
     def test_each_name_that_a_starter_takes_from_the_house_has_a_home(self):
         for exercise in (e for e in all_exercises() if e.in_cpp):
             used = set(re.findall(r"\braft::(?:(?:storage|store)::)?(\w+)\b(?!;)",
@@ -307,13 +312,21 @@ class InTheTerminal(unittest.TestCase):
         for columns in (60, 80):
             said = self.house.tutor(columns=columns).stdout
             self.assertLessEqual(max(map(len, said.splitlines())), columns)
-            self.assertIn("▸ 1.2", said)
+            self.assertIn("▸ 1a", said)
 
     def test_an_exercise_is_found_by_number_name_and_part_of_it(self):
-        for word in ("3.1", "who-knows", "03-replication/01-who-knows", "01-who-knows"):
-            self.assertIn("3.1  Track what each", self.house.tutor("start", word).stdout)
+        for word in ("3b", "3.1", "who-knows", "03-replication/01-who-knows", "01-who-knows"):
+            self.assertIn("3b  Track what each", self.house.tutor("start", word).stdout)
         self.assertIn("unknown exercise 'x'", self.house.tutor("start", "x").stderr)
-        self.assertRegex(self.house.tutor("start", "0").stderr, r"'0' matches .*: 1\.2 \(.*, 2\.3")
+        self.assertRegex(self.house.tutor("start", "0").stderr, r"'0' matches .*: 1a \(.*, 2b")
+
+    def test_next_follows_the_labels_and_leaves_the_other_exercises_for_last(self):
+        for name in ("03-replication/12-next-index", "02-election/08-two-yeses"):
+            shutil.copytree(ROOT / "exercises" / name, self.house.root / "exercises" / name)
+        self.assertRegex(self.house.tutor().stdout, r"(?s) 2b .* 3a .* 3b .*More exercises.* 2\.8 ")
+        self.house.tutor("start", "2.8")
+        self.assertEqual([self.house.tutor("next").stdout.split()[0] for _ in range(4)],
+                         ["2b", "3a", "3b", "1a"])
 
     def test_an_unknown_command_is_told_what_exists(self):
         done = self.house.tutor("strat")
@@ -322,8 +335,8 @@ class InTheTerminal(unittest.TestCase):
         self.assertIn("commands are list, start", self.house.tutor("xyzzy").stderr)
 
     def test_an_exercise_without_a_command_is_begun(self):
-        self.assertIn("3.1  Track what each", self.house.tutor("3.1").stdout)
-        self.assertIn("3.1  Track what each", self.house.tutor("who-knows").stdout)
+        self.assertIn("3b  Track what each", self.house.tutor("3.1").stdout)
+        self.assertIn("3b  Track what each", self.house.tutor("who-knows").stdout)
         self.assertIn("16  Random runs", self.house.tutor("own-raft").stdout)
 
     def test_what_is_too_much_is_refused(self):
@@ -336,7 +349,7 @@ class InTheTerminal(unittest.TestCase):
             self.assertIn(told, done.stderr)
 
     def test_help_is_given_wherever_it_is_asked_for(self):
-        self.assertIn("EXERCISE is a number", self.house.tutor("run", "--help").stdout)
+        self.assertIn("EXERCISE is a label", self.house.tutor("run", "--help").stdout)
         self.assertIn("--sanitize", self.house.tutor("run", "own-raft", "-h").stdout)
 
     def test_a_line_of_the_progress_that_makes_no_sense_is_told_kept_and_counts_for_nothing(self):
@@ -449,17 +462,17 @@ class InTheTerminal(unittest.TestCase):
                       (self.house.root / "my/compile_flags.txt").read_text(encoding="utf-8"))
 
     def test_a_name_that_is_nearly_right_is_told_the_nearest(self):
-        self.assertIn("did you mean 2.3, split-vote?", self.house.tutor("run", "splt-vote").stderr)
+        self.assertIn("did you mean 2b, split-vote?", self.house.tutor("run", "splt-vote").stderr)
         self.assertIn("chapter 2 has 2.3 to 2.3", self.house.tutor("run", "2.9").stderr)
 
     def test_without_a_name_the_one_is_meant_that_was_worked_on_last(self):
         self.house.tutor("start", "2.3")
-        self.assertIn("2.3", self.house.tutor("run").stdout.splitlines()[0])
-        self.assertIn("▸ 2.3", self.house.tutor().stdout)
-        self.assertIn("3.1  Track what each", self.house.tutor("next").stdout)
+        self.assertIn("2b", self.house.tutor("run").stdout.splitlines()[0])
+        self.assertIn("▸ 2b", self.house.tutor().stdout)
+        self.assertIn("3b  Track what each", self.house.tutor("next").stdout)
         self.house.solve("03-replication/01-who-knows")
         self.house.tutor("run")
-        self.assertIn("6.2  The longest", self.house.tutor("start").stdout)
+        self.assertIn("1a  Trace", self.house.tutor("start").stdout)
 
     def test_a_folder_that_cannot_be_written_is_named_and_so_is_a_file_that_is_no_text(self):
         (self.house.root / "my").write_text("no folder", encoding="utf-8")
@@ -484,26 +497,26 @@ class InTheTerminal(unittest.TestCase):
         heads = [self.house.tutor("hint", "1.2").stdout.splitlines()[0][:11] for _ in range(4)]
         self.assertEqual(heads, ["Hint 1 of 3", "Hint 2 of 3", "Hint 3 of 3", "Hint 3 of 3"])
         self.assertIn("hints 3", self.house.progress.read_text(encoding="utf-8"))
-        self.assertIn("That was the last hint. Run './learn exercise solution 1.2'",
+        self.assertIn("That was the last hint. Run './learn exercise solution 1a'",
                       " ".join(self.house.tutor("hint", "1.2").stdout.split()))
 
-    def test_a_hint_begins_with_what_helps_in_the_test_that_failed(self):
+    def test_advice_on_the_failed_test_waits_for_the_second_hint(self):
         name = "03-replication/05-back-up"
         shutil.copytree(ROOT / "exercises" / name, self.house.root / "exercises" / name)
         self.house.tutor("start", "3.5")
-        self.assertTrue(self.house.tutor("hint", "3.5").stdout.startswith("Hint 1 of 3"))
         (self.house.mine(name) / ".failed").write_text("A short log takes one round trip",
                                                        encoding="utf-8")
+        self.assertNotIn("A short log takes", self.house.tutor("hint", "3.5").stdout)
         said = self.house.tutor("hint", "3.5").stdout
-        self.assertRegex(said, r"(?s)\AA short log takes one.*do not step\s+over it.*Hint 2 of 3")
+        self.assertRegex(said, r"(?s)\AHint 2 of 3.*A short log takes one.*do not step\s+over it")
 
     def test_the_starter_is_not_solved_and_the_solution_is_and_that_is_kept(self):
         self.assertEqual(self.house.tutor("run", "1.2").returncode, 1)
         self.house.solve("01-background/02-broken-cable")
         done = self.house.tutor("run", "1.2")
         self.assertEqual(done.returncode, 0)
-        self.assertIn("Solved. 1.2", done.stdout)
-        self.assertIn("Next: 2.3", done.stdout)
+        self.assertIn("Solved. 1a", done.stdout)
+        self.assertIn("Next: 2b", done.stdout)
         self.assertRegex(self.house.progress.read_text(encoding="utf-8"),
                          r"02-broken-cable\s+solved 20\d\d-")
         self.assertIn("1 of 4 exercises solved.", self.house.tutor().stdout)
@@ -519,7 +532,7 @@ class InTheTerminal(unittest.TestCase):
             file.write("# a note\n")
         self.house.tutor("run", "1.2")
         self.house.tutor("start", "2.3")
-        self.assertIn("--- your solution to 1.2\n", self.house.tutor("diff").stdout)
+        self.assertIn("--- your solution to 1a\n", self.house.tutor("diff").stdout)
 
     def test_reset_keeps_what_was_written(self):
         self.house.solve("01-background/02-broken-cable")

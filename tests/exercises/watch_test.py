@@ -59,11 +59,11 @@ class Watch(unittest.TestCase):
 
     def test_it_turns_green_when_the_solution_is_saved(self):
         self.terminal.press("r")
-        self.terminal.wait_for(r"Not yet\..*2\.3(.|\n)*For a hint, press h(.|\n)*q quit")
+        self.terminal.wait_for(r"Not yet\..*2b(.|\n)*For a hint, press h(.|\n)*q quit")
         self.assertIn("\x1b[31m", self.terminal.screen("-e"))
         self.house.solve(NAME)
-        self.terminal.wait_for(r"Solved\..*2\.3(.|\n)*1 of 4 exercises solved(.|\n)*"
-                               r"Next: 3\.1.*\(press n\)")
+        self.terminal.wait_for(r"Solved\..*2b(.|\n)*1 of 4 exercises solved(.|\n)*"
+                               r"Next: 3b.*\(press n\)")
         self.assertIn("\x1b[32m", self.terminal.screen("-e"))
 
     def test_keys_give_a_hint_the_list_the_goal_and_the_next_one(self):
@@ -76,11 +76,11 @@ class Watch(unittest.TestCase):
         self.terminal.press("g")
         self.terminal.wait_for("Write a scenario in which all five servers vote")
         self.terminal.press("n")
-        self.terminal.wait_for("3.1  Track what each")
+        self.terminal.wait_for("3b  Track what each")
 
     def test_the_books_solution_is_compared_with_once_there_is_one(self):
         self.terminal.press("d")
-        self.terminal.wait_for("finish 2.3 first, because the diff would reveal")
+        self.terminal.wait_for("finish 2b first, because the diff would reveal")
         self.house.solve(NAME)
         self.terminal.wait_for(r"Solved(.|\n)*Press d to compare your solution")
         self.terminal.press("d")

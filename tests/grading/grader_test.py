@@ -280,8 +280,36 @@ class Reporting(unittest.TestCase):
 
 
 class Selecting(unittest.TestCase):
+    def parse(self, *arguments):
+        return options.parse([str(Classroom(self.addCleanup).folder), *arguments])
+
+    def selected(self, *arguments):
+        return [exercise.label for exercise in self.parse(*arguments).exercises]
+
+    def test_the_main_path_is_selected_in_its_order(self):
+        self.assertEqual(self.selected("--main-path", "--exercises", "1,6.2"),
+                         ["1a", "1b", "1c", "6.2"])
+        self.assertEqual(self.selected("--exercises", "1c-2b,2.3"), ["1c", "2a", "2b"])
+        whole = self.parse("--main-path")
+        self.assertCountEqual(whole.exercises, [one for one in EXERCISES.values() if one.step])
+        self.assertEqual(whole.levels, [])
+        for text, message in (("1z", "no '1z'"), ("1a-1.4", "mixes"), ("2b-2a", "backwards")):
+            self.assertRaisesRegex(options.UsageError, message, self.parse, "--exercises", text)
+
+    def test_a_newer_exercise_is_selected_only_by_name(self):
+        self.assertEqual(self.selected("--exercises", "1.4-2.1"), ["1.4", "2.1"])
+        self.assertEqual(self.selected("--exercises", "1.4-1.5"), ["1.4", "1.5"])
+
+    def test_a_loose_file_is_recognized_by_its_label(self):
+        room = Classroom(self.addCleanup)
+        lines = EXERCISES["2.3"].solved_text().splitlines(True)
+        room.add("ada", {"2b.raft": "".join(line for line in lines if line[0] != "#")})
+        room.grade("--exercises", "2b,2c")
+        self.assertEqual(statuses(room.students()["ada"]),
+                         {"exercise 2b": "passed", "exercise 2c": "missing"})
+
     def test_numbers_ranges_and_chapters(self):
-        chosen = options.select("--exercises", ["1, 4.9–4.11", "13.3"], [*EXERCISES])
+        chosen = set(self.selected("--exercises", "1, 4.9–4.11", "--exercises", "13.3"))
         self.assertEqual(chosen, {"1.1", "1.2", "1.3", "1.4", "4.9", "4.10", "4.11", "13.3"})
         self.assertEqual(options.select("--levels", ["all"], ["1", "2"]), {"1", "2"})
         for text in ("", "1.9", "2-1", "1-", "x"):
