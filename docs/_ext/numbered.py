@@ -14,7 +14,7 @@ from docutils import nodes
 from sphinx.util import logging
 from sphinx.util.docutils import SphinxRole
 
-CHAPTER = re.compile(r"chapters/(0*(\d+)-[\w-]+)/")
+CHAPTER = re.compile(r"chapters/(0*(\d+)-[\w-]+)/(?!program$)")  # which would repeat numbers
 
 
 class cited(nodes.inline):

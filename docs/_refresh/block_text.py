@@ -33,7 +33,7 @@ PROGRAMS = {"01-background": "ask_first.cpp"}
 def labels(page: Path, text: str) -> dict[int, str]:
     """Labels such as "Figure 4.2" by the line of their block, as docs/_ext/numbered.py counts."""
     chapter = re.fullmatch(r"0*(\d+)-[\w-]+", page.parent.name)
-    if not chapter or page.parent.parent.name != "chapters":
+    if not chapter or page.parent.parent.name != "chapters" or page.stem == "program":
         return {}
     found = blocks(text)
     figures = [block for block in found if block.name in FIGURES]

@@ -48,7 +48,7 @@ for (const [format, pagesOf] of Object.entries(formats)) {
     const onSite = [...pagesIn(site, '.html')]
       .filter(([, html]) => html.includes('<article')).map(([name]) => name);
     const others = ['epub', 'five-minutes', 'preface', 'further', 'questions', 'paxos', 'generals',
-      'glossary'].map((name) => `docs/${name}`);
+      'membership-proof', 'glossary'].map((name) => `docs/${name}`);
     assert.deepEqual(book.sort(),
       [...onSite.filter((name) => name.endsWith('/chapter')), ...others].sort());
     const siteOnly =
@@ -58,7 +58,7 @@ for (const [format, pagesOf] of Object.entries(formats)) {
   });
 
   test(`${format}: figures, listings and exercises have the site's numbers`, { skip }, () => {
-    const numbers = (html) => all(html, /(?:item-number|exercise-link)[^>]*>(\w+ \d+\.\d+)/g);
+    const numbers = (html) => all(html, /(?:item-number|exercise-link)[^>]*>(\w+ \d+\.?\w+)/g);
     const chapters = [...pagesOf('book')].filter(([name]) => name.startsWith('chapters/'));
     for (const [name, html] of chapters) {
       assert.ok(numbers(html).length > 0, name);
@@ -72,7 +72,7 @@ for (const [format, pagesOf] of Object.entries(formats)) {
     assert.ok(exercises.length > 0);
     for (const [name, html] of exercises) {
       const chapter = `chapters/${name.split('/')[1]}/chapter`;
-      const [, number, title] = /<h\d>(\d+\.\d+) (.*?)(?:<a class="headerlink|<\/h)/.exec(html);
+      const [, number, title] = /<h\d>(\d+\.?\w+) (.*?)(?:<a class="headerlink|<\/h)/.exec(html);
       const [there, back] = format === 'PDF'
         ? [`companion, p. [${name}#]`, `book, p. \\[${chapter}#.+?\\]`]
         : ['in the companion', 'in the book'];

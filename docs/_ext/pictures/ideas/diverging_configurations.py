@@ -1,4 +1,4 @@
-"""The three ways in which the latest configurations of two logs can differ."""
+"""Two logs whose latest configurations are siblings."""
 
 from typing import NamedTuple
 
@@ -6,11 +6,12 @@ from pictures import symbols
 from pictures.canvas import LEFT, LINE, RIGHT, Canvas
 from pictures.geometry import Box
 
-START, CELL, SERVERS, STEP, ROW = 76, 126, 496, 47, 44
+START, CELL, SERVERS, STEP, ROW = 76, 150, 440, 47, 46
 
 
 class Log(NamedTuple):
     entries: list[tuple[int, str]]  # each with its term
+    committed: int  # the number of entries
     voters: list[int]  # of the latest configuration
     majority: list[int]
 
@@ -18,7 +19,8 @@ class Log(NamedTuple):
 def row(canvas: Canvas, y: float, name: str, log: Log) -> None:
     canvas.text(LEFT, y, f"log {name}", "soft")
     for index, (term, text) in enumerate(log.entries):
-        symbols.entry(canvas, START + index * CELL, y, CELL, text, term, None, margin=4)
+        symbols.entry(canvas, START + index * CELL, y, CELL, f"{term}:{text}", term,
+                      index < log.committed, margin=4)
     for voter in log.voters:
         x, is_chosen = SERVERS + (voter - 1) * STEP, voter in log.majority
         canvas.circle(x, y, symbols.RADIUS, "look" if is_chosen else "bg",
@@ -26,44 +28,24 @@ def row(canvas: Canvas, y: float, name: str, log: Log) -> None:
         canvas.text(x, y, f"S{voter}", "ink" if is_chosen else "soft", "middle", bold=is_chosen)
 
 
-def case(canvas: Canvas, top: float, title: str, x: Log, y: Log, missing: str = "") -> float:
-    """`missing` describes Y's second entry, if X should have it. Returns the bottom."""
-    canvas.line([(LEFT, top), (RIGHT, top)], "faint", 1)
-    canvas.text(LEFT, top + 20, title)
-    row(canvas, top + 14 + ROW, "X", x)
-    lower = top + 14 + 2 * ROW
-    row(canvas, lower, "Y", y)
-    if not missing:
-        return lower + 30
-    left = START + CELL
-    canvas.rect(Box(left, lower - 20, left + CELL, lower + 20), "", "good", 2.5, corner=7)
-    canvas.arrow([(left + 28, lower + 42), (left + 20, lower + 42), (left + 20, lower + 21)],
-                 "good")
-    return canvas.paragraph(left + 34, lower + 42 - LINE / 2, missing, 480, "good") + 8
-
-
 def drawn() -> str:
     canvas = Canvas()
-    y = canvas.paragraph(LEFT, 4, "Either the majorities of two logs' latest configurations "
-                         "overlap, or one log is missing a committed entry.", RIGHT - LEFT) + 8
-    three, four = (1, "3 voters"), (1, "4 voters")
-    y = case(canvas, y, "Parent and child: the majorities always overlap, here in S3.",
-             Log([three], [1, 2, 3], [2, 3]),
-             Log([three, (1, "add S4")], [1, 2, 3, 4], [1, 3, 4]))
-    y = case(canvas, y, "Two changes apart: they needn't overlap, but X is missing an entry.",
-             Log([three], [1, 2, 3], [2, 3]),
-             Log([three, (1, "add S4"), (1, "add S5")], [1, 2, 3, 4, 5], [1, 4, 5]),
-             "committed before the next change began")
-    y = case(canvas, y, "Siblings: they needn't overlap, but X is missing an entry.",
-             Log([four, (1, "add S5")], [1, 2, 3, 4, 5], [1, 4, 5]),
-             Log([four, (2, "no-op"), (2, "remove S1")], [2, 3, 4], [2, 3]),
-             "committed before the new leader's change")
+    y = canvas.paragraph(LEFT, 4, "X and Y each change {S1 S2 S3 S4}. Their majorities needn't "
+                         "overlap, but X is missing a committed entry.", RIGHT - LEFT) + 32
+    row(canvas, y, "X", Log([(1, "add S5")], 0, [1, 2, 3, 4, 5], [1, 4, 5]))
+    y += ROW
+    row(canvas, y, "Y", Log([(2, "no-op"), (2, "remove S1")], 1, [2, 3, 4], [2, 3]))
+
+    canvas.rect(Box(START, y - 20, START + CELL, y + 20), "", "good", 2.5, corner=7)
+    canvas.arrow([(START + 28, y + 42), (START + 20, y + 42), (START + 20, y + 21)], "good")
+    y = canvas.paragraph(START + 34, y + 42 - LINE / 2, "committed before Y's change was appended",
+                         480, "good")
+
     legend = symbols.Legend(canvas)
+    legend.add_box("committed", "soft")
     legend.add("a majority of the log's voters",
                lambda x, y: canvas.circle(x, y, 10, "look", "ink", 3))
-    legend.add_text("color of entry = term")
-    return canvas.svg(legend.draw(y - 8) + 6, (
-        "Three pairs of logs, X and Y. If Y has one more change than X, their majorities overlap. "
-        "If Y has added both S4 and S5 to three voters, they needn't, but X is missing the first "
-        "of those changes, which is committed. If X adds S5 to four voters and Y removes S1 in a "
-        "later term, they needn't either, but X is missing the committed no-op of that term."))
+    return canvas.svg(legend.draw(y) + 6, (
+        "Log X adds S5 to four voters in term 1, and log Y removes S1 from them in term 2. S1, S4 "
+        "and S5 are a majority for X, and S2 and S3 for Y. X is missing the committed no-op of "
+        "term 2, which precedes Y's change."))
