@@ -307,7 +307,7 @@ TEST(a_follower_that_only_missed_entries_is_not_reported) {
 }
 
 #if CHAPTER == 5
-SECTION(5, "The whole program");
+SECTION(5, "Replacing the dead server");
 
 PROGRAM_TEST(main_changes_the_voters) {
   const std::string output = run_main();
