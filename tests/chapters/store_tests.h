@@ -31,16 +31,6 @@ TEST(each_change_gets_the_next_revision) {
   database.expect_response("get x", "nothing at revision 0");
 }
 
-TEST(no_stored_word_looks_like_a_status) {
-  Database database({1});
-  database.ask("grant 5");
-  for (const char* command : {"x=unknown:", "rejected:=1", "book x error:", "lease 1 x=compacted:",
-                              "cas x nothing unknown:", "add rejected: 1"}) {
-    database.expect_response(command, "error:");
-  }
-  database.expect_response("host:port=a:1", "ok at revision 1");
-}
-
 SECTION(11, "Conditional writes");
 
 TEST(a_condition_compares_the_revision) {
@@ -125,16 +115,6 @@ TEST(a_server_without_a_leader_rejects_a_watch) {
   database.expect_response("watch x", "error:");
   database.restart(2);
   database.expect_response("watch x 0", "rejected: no leader yet", 2);
-}
-
-TEST(a_session_keeps_no_listing) {
-  Database database({1});
-  for (const char* request : {"open session", "1#1 x=Ada"}) database.ask(request);
-  database.expect_response("1#2 list x", "x=Ada at revision 1");
-  database.expect_response("1#3 if x 1 list x", "x=Ada at revision 1");
-  expect("whether the sessions' snapshot has a listing",
-         has(database.s(1).sessions.snapshot(), "Ada"), false);
-  database.expect_response("1#4 list", "error:");
 }
 
 PROGRAM_TEST(the_server_responds_to_a_watch) {
@@ -225,6 +205,28 @@ TEST(a_new_leader_gives_each_lease_its_whole_ttl) {
          "Ada");
   database.tick(200);
   expect("the lock 200 ticks later", holder(database), "nothing");
+}
+
+SECTION(11, "Two loose ends");
+
+TEST(no_stored_word_looks_like_a_status) {
+  Database database({1});
+  database.ask("grant 5");
+  for (const char* command : {"x=unknown:", "rejected:=1", "book x error:", "lease 1 x=compacted:",
+                              "cas x nothing unknown:", "add rejected: 1"}) {
+    database.expect_response(command, "error:");
+  }
+  database.expect_response("host:port=a:1", "ok at revision 1");
+}
+
+TEST(a_session_keeps_no_listing) {
+  Database database({1});
+  for (const char* request : {"open session", "1#1 x=Ada"}) database.ask(request);
+  database.expect_response("1#2 list x", "x=Ada at revision 1");
+  database.expect_response("1#3 if x 1 list x", "x=Ada at revision 1");
+  expect("whether the sessions' snapshot has a listing",
+         has(database.s(1).sessions.snapshot(), "Ada"), false);
+  database.expect_response("1#4 list", "error:");
 }
 
 SECTION(11, "The whole program");
