@@ -56,6 +56,9 @@
 #if HAS_TESTS_OF(13)
 #include "performance_tests.h"
 #endif
+#ifndef WITHOUT_EARLIER_TESTS
+#include "random_tests.h"
+#endif
 
 // This runs before the reader's main, and returns only if the program was not started as the tests.
 static const bool runs_as_program = chapter_tests::run_tests_if_asked(CHAPTER);

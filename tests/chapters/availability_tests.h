@@ -26,12 +26,22 @@ inline bool grants_pre_vote(Server& server, Term term, Index last_index, Term la
 SECTION(10, "Starting a poll");
 
 TEST(a_server_that_is_cut_off_does_not_raise_its_term) {
-  Server server = server_with({1, 2});
+  Server server = server_with({1, 2, 2});
+  server.current_term = 5;
   const Messages sent = tick(server, 1000);
-  expect("the term of a server in term 2 after 1000 ticks alone", server.current_term, 2);
+  expect("the term of a server in term 5 after 1000 ticks alone", server.current_term, 5);
+  expect_between("the requests to its two peers in that time", sent.size(), 6, 12);
   const auto request = sent_to<RequestPreVote>(2, sent);
-  expect("last_log_index in its RequestPreVote", request.last_log_index, 2);
+  expect("last_log_index in its RequestPreVote", request.last_log_index, 3);
   expect("last_log_term in its RequestPreVote", request.last_log_term, 2);
+}
+
+TEST(the_only_voter_wins_its_own_poll) {
+  Server server = server_with({1}, {1});
+  tick(server, 300);
+  expect("the only server's role, 300 ticks after a restart", role_of(server), "leader");
+  tick(server, 1000);
+  expect("its term, 1000 ticks later", server.current_term, 2);
 }
 
 SECTION(10, "Answering and counting");
@@ -42,13 +52,28 @@ TEST(a_pre_vote_checks_the_log_and_promises_nothing) {
   expect("whether a lower term gets a pre-vote", grants_pre_vote(server, 1, 2, 2), false);
   expect("whether an equal log gets a pre-vote", grants_pre_vote(server, 2, 2, 2), true);
   expect("the server's vote afterward", server.voted_for, "none");
+  const RequestPreVote request{.poll = 7, .last_log_index = 2, .last_log_term = 2};
+  expect("whether it times out while it grants pre-votes", times_out_despite(server, 2, request),
+         true);
+}
+
+TEST(a_pre_vote_has_the_election_restriction) {
+  for (Term term = 1; term <= 4; ++term) {
+    for (Index index = 1; index <= 5; ++index) {
+      situation = "the log has the terms 1 2 2, and the request has last_log_index " +
+                  Value(index).text + " and last_log_term " + Value(term).text;
+      Server server = server_with({1, 2, 2});
+      expect("whether it grants the pre-vote", grants_pre_vote(server, 5, index, term),
+             term > 2 || (term == 2 && index >= 3));
+    }
+  }
 }
 
 TEST(a_majority_of_pre_votes_starts_an_election) {
   Server server = server_with({1}, {1, 2, 3, 4, 5});
   const std::size_t poll = next_poll(server);
-  answer_poll(server, 2, poll);
   answer_poll(server, 3, poll, false);
+  answer_poll(server, 2, poll);
   expect("the term with 2 of 5 pre-votes", server.current_term, 1);
   answer_poll(server, 4, poll);
   expect("the term with 3 of 5 pre-votes", server.current_term, 2);
@@ -70,13 +95,35 @@ TEST(a_reply_to_an_earlier_poll_does_not_count) {
   expect("the term after a reply that follows the leader's heartbeat", server.current_term, 1);
 }
 
+TEST(each_poll_counts_only_its_own_pre_votes) {
+  Server server = server_with({1}, {1, 2, 3, 4, 5});
+  server.start_election();
+  vote_for(server, 2);
+  for (const ServerId voter : {3U, 4U}) {
+    const std::size_t poll = next_poll(server);
+    answer_poll(server, 5, poll - 1);
+    answer_poll(server, 5, poll + 1);
+    answer_poll(server, voter, poll);
+    vote_for(server, 2);
+    situation = "S1 has 2 of 5 pre-votes, a late vote, and replies to other polls";
+    expect("its term", server.current_term, 2);
+    expect("whether it leads", server.role == Role::leader, false);
+  }
+}
+
 SECTION(10, "Leader stickiness");
 
 TEST(a_follower_with_a_working_leader_grants_no_pre_vote) {
   Server server = new_server();
   reply_to(server, 1, append_after(0, 0));
-  expect("a follower's reply to a RequestPreVote just after a heartbeat",
-         summary(deliver(server, 3, 1, RequestPreVote{})), "no message");
+  for (const Term term : {1U, 9U}) {
+    situation = "a RequestPreVote of term " + Value(term).text + " follows a heartbeat of term 1";
+    for (const Message& message : deliver(server, 3, term, RequestPreVote{})) {
+      const auto* reply = std::get_if<RequestPreVoteReply>(&message.body);
+      expect("whether the follower grants it", reply != nullptr && reply->vote_granted, false);
+    }
+    expect("the follower's term", server.current_term, 1);
+  }
 }
 
 SECTION(10, "Check-quorum");
@@ -90,6 +137,22 @@ TEST(a_leader_steps_down_only_without_a_majority) {
   cluster.down = {2, 3};
   cluster.tick(610);
   expect("S1's role after 610 ticks without followers", role_of(cluster.s(1)), "follower");
+}
+
+TEST(every_kind_of_reply_counts_toward_the_quorum_check) {
+  for (const Body& reply : {Body{AppendEntriesReply{.success = false}},
+                            Body{AppendEntriesReply{.success = true}}, Body{VerifyLeaderReply{}}}) {
+    situation = "S2 sends only \"" + encode(Message{2, 1, 1, reply}) + "\", every 100 ticks";
+    for (const Ids& voters : {Ids{1, 2, 3}, Ids{1, 2, 3, 4}}) {
+      Server server = new_leader(voters);
+      for (int i = 0; i < 7; ++i) {
+        deliver(server, 2, 1, reply);
+        tick(server, 100);
+      }
+      expect("S1's role with the voters " + Value(voters).text, role_of(server),
+             voters.size() == 3 ? "leader" : "follower");
+    }
+  }
 }
 
 TEST(replies_from_an_earlier_term_do_not_pass_the_quorum_check) {
@@ -126,12 +189,36 @@ TEST(a_transfer_waits_until_the_target_has_the_whole_log) {
          cluster.s(1).propose("x=1").has_value(), true);
 }
 
+TEST(the_target_gets_timeout_now_with_its_last_acknowledgment) {
+  for (const ServerId target : {2U, 3U}) {
+    Server server = new_leader({1, 2, 3, 4, 5});
+    for (int i = 0; i < 2; ++i) server.propose("x=1");
+    server.transfer_leadership(target);
+    tick(server, 140);
+    expect("whether S1 sends TimeoutNow while the target lacks one entry",
+           has(summary(acknowledge(server, target, 2)), "TimeoutNow"), false);
+    sent_to<TimeoutNow>(target, acknowledge(server, target, 3));
+  }
+}
+
+TEST(only_an_election_for_a_transfer_overrides_a_working_leader) {
+  Server server = server_with({1});
+  const RequestPreVoteReply reply{.poll = next_poll(server), .vote_granted = true};
+  expect("RequestVote::transfer after a poll",
+         sent_to<RequestVote>(2, deliver(server, 2, 1, reply)).transfer, false);
+  expect("RequestVote::transfer after a TimeoutNow",
+         sent_to<RequestVote>(2, deliver(server, 2, 3, TimeoutNow{})).transfer, true);
+}
+
 TEST(a_transfer_to_a_dead_server_is_abandoned) {
   Cluster cluster;
   cluster.down = {3};
   cluster.s(1).transfer_leadership(3);
   cluster.tick(310);
   expect("what propose returns 310 ticks into the transfer", cluster.s(1).propose("x=1"), 2);
+  cluster.down.clear();
+  cluster.tick(70);
+  expect("the leaders after the target returns", cluster.leaders(), Ids{1});
 }
 
 TEST(a_pending_change_waits_for_the_end_of_a_transfer) {
@@ -157,6 +244,15 @@ TEST(the_status_shows_the_voters) {
   database.expect_response("status", "S1 is the leader in term 1, voters { 1 2 3 }, changing");
 }
 
+TEST(the_status_shows_a_change_until_it_is_committed) {
+  Database database;
+  database.down = {2, 3};
+  database.raft(1).change_voters({1, 2});
+  database.expect_response("status", "S1 is the leader in term 1, voters { 1 2 }, changing");
+  database.restart(1);
+  database.expect_response("status", "S1 has no leader in term 1, voters { 1 2 }");
+}
+
 PROGRAM_TEST(a_fourth_server_starts_without_voters) {
   LiveCluster cluster;
   cluster.start(4);
@@ -168,7 +264,9 @@ SECTION(10, "Two new requests");
 TEST(an_operator_transfers_the_leadership) {
   Database database;
   database.expect_response("transfer 2", "rejected: the leader is S1", 3);
-  database.expect_response("transfer 7", "error:");
+  for (const char* bad : {"transfer 7", "transfer", "transfer 2 3"}) {
+    database.expect_response(bad, "error:");
+  }
   database.expect_response("transfer 2", "started");
   expect("S2's role after \"transfer 2\"", role_of(database.raft(2)), "leader");
   database.down = {3};

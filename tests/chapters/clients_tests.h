@@ -22,6 +22,11 @@ TEST(a_late_copy_of_an_earlier_command_is_skipped) {
   for (const char* request : {"open session", "1#1 x=1", "1#2 x=2"}) database.ask(request);
   expect_prefix("the response to 1#1 after 1#2", database.ask("1#1 x=1"), "error:");
   database.expect_response("get x", "2");
+  database.expect_response("1#9 add x 1", "3");
+  database.expect_response("1#8 add x 1", "error:");
+  database.expect_response("1#3 add x 1", "error:");
+  database.expect_response("1#9 add x 1", "3");
+  database.expect_response("1#10 add x 1", "4");
 }
 
 SECTION(9, "Sessions in the server");
@@ -54,6 +59,21 @@ TEST(sessions_survive_a_snapshot) {
   database.expect_response("open session", "session 2 is open");
 }
 
+TEST(restoring_a_snapshot_replaces_all_sessions) {
+  Database database({1});
+  Sessions other;
+  for (Index index = 1; index <= 3; ++index)
+    other.apply(database.s(1).store, "open session", index);
+  for (int i = 0; i < 3; ++i) {
+    const std::string snapshot = database.s(1).sessions.snapshot();
+    Sessions restored = other;
+    Reader in{snapshot};
+    restored.restore(in);
+    expect("a snapshot of the restored sessions", restored.snapshot(), snapshot);
+    for (const char* request : {"open session", "1#7 add n 5"}) database.ask(request);
+  }
+}
+
 SECTION(9, "Session expiry");
 
 TEST(the_least_recently_used_session_expires) {
@@ -65,6 +85,32 @@ TEST(the_least_recently_used_session_expires) {
                 "expired:");
   database.expect_response("1#2 add x 1", "2");
   database.expect_response("open session", "session 4 is open");
+}
+
+TEST(expiry_depends_only_on_the_order_of_the_log) {
+  for (const std::string uses : {"", "1", "12", "21", "132", "231", "321", "1231", "3213"}) {
+    situation = "three sessions are opened, and used in the order \"" + uses +
+                "\";\nthen the server restarts from a snapshot, and a fourth session needs room";
+    Database database({1});
+    std::string order = "123";
+    const auto send = [&](const std::string& text) { database.raft(1).propose(text); };
+    for (int i = 0; i < 3; ++i) send("open session");
+    for (const char id : uses) {
+      send(id + std::string("#1 x=1"));
+      order.erase(order.find(id), 1);
+      order += id;
+    }
+    database.settle();  // applies them all in one turn
+    database.s(1).take_snapshot();
+    database.restart_and_elect();
+    database.s(1).sessions.limit = 3;
+    database.expect_response("open session", "session 4 is open");
+    Database later = database;
+    for (const char id : order)
+      database.expect_response(id + std::string("#2 x=1"), id == order[0] ? "expired:" : "ok");
+    later.expect_response("open session", "session 5 is open");
+    later.expect_response("4#1 x=1", "ok");
+  }
 }
 
 SECTION(9, "The client's side");
@@ -119,6 +165,38 @@ PROGRAM_TEST(the_client_gives_each_command_a_higher_number) {
   const UnreliableServer second({"../client"}, "add n 1\n");
   expect("whether a later client with the same session ID uses other numbers",
          second.sequence(0) != first.sequence(0), true);
+}
+
+PROGRAM_TEST(the_client_tries_every_server_and_follows_a_redirect) {
+  const std::array<Socket, 13> listeners;  // the first one stands for every other ID
+  for (ServerId id = 0; id < listeners.size(); ++id) {
+    const in_port_t port = listeners[id].bind_to_free_port();
+    listen(listeners[id].descriptor, SOMAXCONN);
+    for (ServerId each = id; each <= (id == 0 ? 99 : id); ++each) set_address(each, port);
+  }
+  Process client({"../client"}, "x=1\n");
+  Ids untried = {1, 2, 3, 4, 5, 6, 7, 8, 9};
+  int attempts = 0;
+  for (Timeout timeout; client.is_running() && timeout.nap();) {
+    for (ServerId id = 0; id < listeners.size(); ++id) {
+      if (!listeners[id].has_input(0)) continue;
+      const Socket connection(accept(listeners[id].descriptor, nullptr, nullptr));
+      const bool opens = connection.read_line() == "open session";
+      if (++attempts > 1) untried.erase(id);
+      if (attempts > 40)
+        expect("the servers that it has not tried again in 40 attempts", untried, Ids{});
+      expect("whether it reaches S12 after \"rejected: the leader is S12\"", attempts < 60, true);
+      if (!untried.empty()) {
+        connection.write_line("rejected: no leader yet");
+      } else if (id != 12) {
+        connection.write_line("rejected: the leader is S12");
+      } else {
+        connection.write_line(opens ? "session 7 is open" : "expired: too late");
+      }
+    }
+  }
+  expect("whether it exits with an error when its session has expired", client.wait() != 0, true);
+  expect("what it prints", client.output(), "expired: too late\n");
 }
 #endif
 
@@ -177,6 +255,17 @@ TEST(each_read_needs_a_new_confirmation_from_a_majority) {
   expect("can_read after S3's replies arrive out of order", server.can_read(second), true);
   deliver(server, 2, 2, append_after(1, 1, {2}, 2));
   expect("can_read after the leader steps down", server.can_read(second), false);
+  server.start_election();
+  expect("can_read on a candidate", server.can_read(second), false);
+}
+
+TEST(a_follower_confirms_the_round_that_it_receives) {
+  Server server = new_server();
+  server.start_election();
+  const Messages replies = deliver(server, 2, 1, VerifyLeader{.round = 7});
+  expect("the round in the reply to round 7", sent_to<VerifyLeaderReply>(2, replies).round, 7);
+  expect("a candidate's role after a VerifyLeader of its term", role_of(server), "follower");
+  expect("the leader that it knows", server.leader, 2);
 }
 
 SECTION(9, "Serving reads");
@@ -187,6 +276,36 @@ TEST(a_lost_confirmation_is_requested_again) {
   take_outbox(cluster.s(1));
   cluster.tick(60);
   expect("can_read 60 ticks after the requests are lost", cluster.s(1).can_read(round), true);
+}
+
+TEST(each_waiting_read_is_served_when_its_round_is_confirmed) {
+  Database database;
+  for (const char* command : {"x=1", "y=2"}) database.ask(command);
+  database.down = {2, 3};
+  database.tick(200);
+  const ClientId first = database.send("get x");
+  const ClientId second = database.send("get y");
+  const Round round = database.raft(1).round;
+  const ClientId third = database.send("get x");
+  database.ask_as("S2", encode(Message{2, 1, 1, VerifyLeaderReply{.round = round}}));
+  situation = "S2 confirms the round of the second of three reads";
+  expect("the first read, of x=1", without_revision(database.responses[first]), "1");
+  expect("the second read, of y=2", without_revision(database.responses[second]), "2");
+  expect("the third read", database.responses[third], "no response");
+}
+
+TEST(a_read_sees_the_entries_that_commit_with_the_no_op) {
+  Database database;
+  database.down = {2, 3};
+  database.start(server_with({1, 1}));
+  database.raft(1).log.push_back({.term = 1, .command = "x=2"});
+  elect(database.raft(1));
+  const ClientId client = database.send("get x");
+  confirm(database.raft(1), 2, database.raft(1).round);
+  acknowledge(database.raft(1), 2, 4);
+  database.tick(1);
+  expect("x on a new leader, after x=2 in the previous term",
+         without_revision(database.responses[client]), "2");
 }
 
 TEST(a_confirmation_from_an_earlier_term_does_not_count) {

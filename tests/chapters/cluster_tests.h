@@ -17,12 +17,38 @@ TEST(a_client_gets_its_result_once_the_command_is_committed) {
   expect("Bob's response", database.responses[bob], "taken");
 }
 
+TEST(entries_that_commit_together_each_go_to_their_own_client) {
+  for (const Message& message :
+       {Message{2, 1, 1, AppendEntriesReply{.success = true, .match_index = 3}},
+        Message{2, 1, 2, append_after(3, 1, {2}, 3)}}) {
+    situation = "one " + type_of(message.body) + " commits Ada's and Bob's bookings of 7A";
+    Database database;
+    database.down = {2, 3};
+    const ClientId ada = database.send("book 7A Ada");
+    const ClientId bob = database.send("book 7A Bob");
+    database.send("book 7B Eve");
+    database.ask_as("S2", encode(message));
+    expect("Bob's response", database.responses[bob], "taken");
+    expect("Ada's response", without_revision(database.responses[ada]), "ok");
+  }
+}
+
 TEST(a_client_never_gets_the_result_of_another_entry) {
   Database database;
   database.down = {2, 3};
   const ClientId ada = database.send("book 7A Ada");
   database.ask_as("S2", encode(Message{2, 1, 2, append_after(1, 1, {2}, 2)}));
   expect_prefix("Ada's response after a new leader commits another entry at her index",
+                database.responses[ada], "rejected:");
+}
+
+TEST(a_client_never_gets_the_result_of_an_entry_with_a_lower_term) {
+  Database database;
+  database.down = {2, 3};
+  elect(database.raft(1));
+  const ClientId ada = database.send("book 7A Ada");
+  database.ask_as("S2", encode(Message{2, 1, 3, append_after(1, 1, {1, 1, 3}, 4)}));
+  expect_prefix("the response to a command of term 2 when an entry of term 1 takes its index",
                 database.responses[ada], "rejected:");
 }
 
@@ -49,6 +75,18 @@ TEST(a_server_reports_its_status) {
   expect_prefix("S2's status", database.ask("status", 2), "S2 follows S1 in term 1");
   database.restart(2);
   expect_prefix("S2's status after a restart", database.ask("status", 2), "S2 has no leader");
+}
+
+TEST(a_follower_names_the_leader_and_not_its_own_vote) {
+  Database database;
+  database.down = {2, 3};
+  database.raft(1).start_election();
+  expect_prefix("a candidate's status", database.ask("status"), "S1 has no leader in term 2");
+  database.expect_response("x=1", "rejected: no leader yet");
+  database.expect_response("get x", "rejected: no leader yet");
+  database.ask_as("S3", encode(Message{3, 1, 2, append_after(1, 1)}));
+  expect_prefix("its status after S3 wins", database.ask("status"), "S1 follows S3 in term 2");
+  database.expect_response("x=1", "rejected: the leader is S3");
 }
 
 SECTION(6, "Replacing a file");
@@ -125,6 +163,24 @@ TEST(a_server_rejects_a_file_that_is_not_its_own) {
   expect("whether S1 accepts its file with nonsense at the end", can_load(disk), false);
   disk.data() = "nonsense\n";
   expect("whether S1 accepts a file of nonsense", can_load(disk), false);
+  storage_on(disk).save(Server(2, {1, 2, 3}, 2));
+  expect("whether S1 accepts S2's file", can_load(disk), false);
+}
+
+TEST(a_server_rejects_a_file_with_a_missing_or_unknown_item) {
+  const std::string first = " entry 0 0 voters { 1 2 3 } { }";
+  const std::string valid = first + " entry 1 1 0:";
+  for (const std::string& items :
+       {valid, first + " entry 2 1 0:", first + " entry 3 1 0:", first + " entry 1 1",
+        first + " nonsense", std::string(" entry 0 0 0:"), std::string()}) {
+    std::string text = "server 1 term 1 vote 0" + items;
+#if CHAPTER >= 7
+    text = make_record(text);
+#endif
+    MemoryDisk disk;
+    replace_file(disk, "data", text);
+    expect("whether S1 accepts the file:\n" + text, can_load(disk), items == valid);
+  }
 }
 
 SECTION(6, "A key-value store");
@@ -145,14 +201,27 @@ TEST(the_store_books_compares_and_adds) {
   database.expect_response("book 7A Ada", "ok");
   database.expect_response("book 7A Bob", "taken");
   database.expect_response("cas 7A Bob Eve", "failed");
+  database.expect_response("cas 7A Abe Eve", "failed");
   database.expect_response("cas 7A Ada Eve", "ok");
   database.expect_response("get 7A", "Eve");
   database.expect_response("cas lock nothing me", "ok");
   database.expect_response("add n 5", "5");
   database.expect_response("add n -7", "-2");
   database.expect_response("get n", "-2");
-  for (const char* bad : {"add 7A 1", "add n one", "x=", "=1", "x=1 2", "get", "book 7B", "fly"}) {
+  for (const char* bad :
+       {"add 7A 1", "add n one", "x=", "=1", "x=1 2", "x y=1", "x==1", "get", "fly"}) {
     database.expect_response(bad, "error:");
+  }
+}
+
+TEST(a_command_needs_a_known_verb_and_the_right_number_of_arguments) {
+  for (const std::string verb : {"get", "del", "book", "cas", "add", "aaa", "zzz"}) {
+    std::string command = verb;
+    for (int arguments = 0; arguments <= 4; ++arguments, command += " 1") {
+      const bool is_valid = has(",get 1,del 1,book 1 1,cas 1 1 1,add 1 1,", "," + command + ",");
+      expect("whether \"" + command + "\" is an error",
+             Store{}.apply(command).starts_with("error:"), !is_valid);
+    }
   }
 }
 
@@ -191,6 +260,50 @@ TEST(a_leader_that_is_cut_off_serves_no_read) {
 
 SECTION(6, "Persist, send, apply");
 
+PROGRAM_TEST(a_server_confirms_nothing_that_it_could_not_save) {
+  LiveCluster cluster;
+  rlimit before{};
+  getrlimit(RLIMIT_FSIZE, &before);
+  const rlimit file_size{2000, before.rlim_max};
+  setrlimit(RLIMIT_FSIZE, &file_size);
+  std::signal(SIGXFSZ, SIG_IGN);
+  cluster.start_alone();  // inherits the limit
+  setrlimit(RLIMIT_FSIZE, &before);
+  expect("whether the server responds \"ok\" to a write that does not fit on its disk",
+         cluster.ask(1, "x=" + std::string(3000, 'a')).starts_with("ok"), false);
+}
+
+// Network::send only queues a message, so the state must be on disk when the turn ends. A driver
+// without the book's `turn` gets only the test above.
+void check_turns(auto& replica, Network& network) {
+  MemoryDisk disk;
+  Storage storage = storage_on(disk);
+  if constexpr (requires { turn(replica, network, storage); }) {
+    for (Timeout timeout; replica.raft.current_term == 0 && timeout.nap();) {
+      replica.responses.push_back({.client = 99, .text = "ok"});
+      turn(replica, network, storage);
+      expect("the responses that are left after a turn", replica.responses.size(), 0);
+    }
+    expect("whether the turns lead to an election", replica.raft.current_term > 0, true);
+    if (network.connections.empty()) turn(replica, network, storage);
+    expect("the servers to which it sends vote requests", network.connections.size(), 2);
+    expect("the vote on disk after the turn that sends them", after_power_failure(disk).voted_for,
+           1);
+    expect("what is left in the outbox", summary(replica.raft.outbox), "no message");
+  }
+}
+
+PROGRAM_TEST(a_candidate_saves_its_vote_in_the_turn_that_sends_its_requests) {
+  const LiveCluster cluster;
+  Replica replica{.raft = new_server()};
+#if CHAPTER >= 12
+  Network network{Address(1), make_tls_context("S1")};
+#else
+  Network network{Address(1)};
+#endif
+  check_turns(replica, network);
+}
+
 PROGRAM_TEST(three_servers_keep_their_data_when_all_are_killed) {
   LiveCluster cluster;
   for (ServerId id = 1; id <= 3; ++id) cluster.start(id);
@@ -222,10 +335,40 @@ PROGRAM_TEST(two_servers_cannot_share_a_file) {
 
 SECTION(6, "The driver loop");
 
+void check_clock(auto now) {
+  if constexpr (requires { tick_is_due(now); }) {
+    const auto ticks_after = [&](int milliseconds) {
+      now += std::chrono::milliseconds(milliseconds);
+      std::size_t ticks = 0;
+      while (ticks < 10000 && tick_is_due(now)) ++ticks;
+      return ticks;
+    };
+    ticks_after(0);
+    for (int i = 0; i < 3; ++i)
+      expect_between("the ticks due after 20 ms", ticks_after(20), 19, 21);
+    expect_between("the ticks due after a pause of 5 seconds", ticks_after(5000), 1, 100);
+  }
+}
+
+TEST(the_driver_ticks_once_per_millisecond) { check_clock(Clock::now()); }
+
 PROGRAM_TEST(a_server_needs_a_valid_id) {
   const LiveCluster cluster;
-  Process server({"../server", "one"});
-  expect("whether ./server one exits with an error", server.wait() != 0, true);
+  for (const char* arguments : {"one", "", "1 2", CHAPTER < 10 ? "4" : "0"}) {
+    Process server(split(std::string("../server ") + arguments));
+    expect("whether " + server.command + " exits with an error", server.wait() != 0, true);
+  }
+}
+
+PROGRAM_TEST(a_new_server_has_three_voters_and_prints_its_status) {
+  LiveCluster cluster;
+  cluster.start(1);
+  for (int i = 0; i < 3; ++i) cluster.await("status", "S1 ");
+  const std::string printed = cluster.servers[1]->errors();
+  expect_part("what the server prints", printed, "S1 has no leader");
+  expect_between("how often it prints its first status", count_in(printed, "leader in term 0"), 0,
+                 1);
+  expect_part("its data file", read_file(data_file), "voters { 1 2 3 }");
 }
 
 }  // namespace chapter_tests

@@ -77,10 +77,47 @@ TEST(a_snapshot_records_the_configuration_at_its_index) {
   expect("the voters once it is overwritten", server.configuration().voters, Ids{1, 2, 3, 4});
 }
 
+TEST(a_snapshot_can_be_taken_at_every_applied_index) {
+  AppendEntries request = append_after(0, 0, {2, 3, 4, 5}, 4);
+  const auto voters_at = [](Index index) { return subset((2U << index) - 1); };
+  for (Index i = 1; i <= 4; ++i) request.entries[i - 1].configuration = Configuration{voters_at(i)};
+  Server server = new_server({1});
+  reply_to(server, 7, request);
+  for (Index applied = 1; applied <= 4; ++applied) {
+    situation = "a server compacts after applying " + Value(applied).text +
+                " of 4 committed configuration entries";
+    server.next_to_apply();
+    server.compact("state");
+    expect("log.start", server.log.start, applied);
+    expect("the last index", server.last_index(), 4);
+    for (Index i = applied; i <= 4; ++i) {
+      expect("the term at index " + Value(i).text, server.log[i].term, i + 1);
+      expect("the voters at index " + Value(i).text, server.log[i].configuration->voters,
+             voters_at(i));
+    }
+    expect("the voters", server.configuration().voters, voters_at(4));
+    expect("whether configuration_cache matches the log",
+           server.configuration_cache.matches(server.log), true);
+    if (applied < 4)
+      expect("the previous voters", server.previous_configuration().voters, voters_at(3));
+  }
+}
+
+TEST(a_server_without_a_configuration_takes_no_snapshot) {
+  Server server = new_server({});
+  reply_to(server, 1, append_after(0, 0, {1, 1}, 2));
+  apply_and_compact(server);
+  expect("log.start of a server that was not added yet", server.log.start, 0);
+}
+
 TEST(a_replica_takes_snapshots_and_restarts_from_them) {
   Database database({1});
-  for (int i = 0; i < 1100; ++i) database.ask("add n 1");
-  expect_between("log.start after 1101 entries", database.raft(1).log.start, 1, 1101);
+  std::set<Index> starts;
+  for (int i = 0; i < 1100; ++i) {
+    database.ask("add n 1");
+    starts.insert(database.raft(1).log.start);
+  }
+  expect_between("the snapshots that 1101 entries cause", starts.size() - 1, 1, 50);
   database.restart_and_elect();
   database.expect_response("get n", "1100");
 }
@@ -104,6 +141,32 @@ TEST(a_snapshot_replaces_the_entries_in_the_file) {
   expect("the last index after a restart", loaded.last_index(), 101);
   expect("the term after a restart", loaded.current_term, 2);
   expect("the commit index after a restart", loaded.commit_index, 99);
+  reply_to(server, 2, append_after(101, 2, {}, 101));
+  server.next_to_apply();
+  disk.bytes_written = 0;
+  storage.save(server);
+  expect_between("the bytes that a save writes after a commit", disk.bytes_written, 0, 30);
+  disk.data() += make_record("entry 98 1 0:");
+  expect("whether a server accepts a file with an entry before its snapshot", can_load(disk),
+         false);
+}
+
+TEST(a_replica_restarts_from_a_snapshot_at_any_index) {
+  Database database({1});
+  MemoryDisk disk;
+  Storage storage = storage_on(disk);
+  for (Index index = 1; index <= 3; ++index) {
+    situation = "after a restart from a snapshot at index " + Value(index).text;
+    storage.save(database.raft(1));
+    database.s(1).take_snapshot();
+    storage.save(database.raft(1));
+    Replica replica{.raft = after_power_failure(disk)};
+    replica.apply();
+    expect("the vote", replica.raft.voted_for, 1);
+    expect("last_applied", replica.raft.last_applied, index);
+    expect("n in the store", replica.store.get("n"), database.s(1).store.get("n"));
+    database.ask("add n 1");
+  }
 }
 
 SECTION(8, "Sending a snapshot");
@@ -113,6 +176,30 @@ TEST(a_follower_that_needs_discarded_entries_gets_the_snapshot) {
   cluster.tick(60);
   expect("S2's snapshot, 60 ticks after it returns", cluster.s(2).log.snapshot, "state");
   expect("S2's commit index", cluster.s(2).commit_index, 121);
+}
+
+TEST(a_follower_catches_up_from_either_side_of_the_snapshot) {
+  for (Index stored = 1; stored <= 5; ++stored) {
+    for (Index start = 1; start <= 5; ++start) {
+      situation = "S2 has " + Value(stored).text +
+                  " of 5 entries, and the leader's snapshot covers " + Value(start).text;
+      Cluster cluster;
+      cluster.propose(stored - 1);
+      cluster.settle();
+      cluster.down = {2};
+      cluster.propose(5 - stored);
+      cluster.settle();
+      for (Index i = 0; i < start; ++i) cluster.s(1).next_to_apply();
+      cluster.s(1).compact("state");
+      cluster.s(1).next_to_apply();
+      cluster.down.clear();
+      cluster.tick(70);
+      expect("S2's commit index, 70 ticks after it returns", cluster.s(2).commit_index, 5);
+      expect_between("the snapshots sent to S2", cluster.count_sent("InstallSnapshot", 2), 0,
+                     stored < start ? 1 : 0);
+      if (cluster.s(2).log.start != 0) expect("S2's log.start", cluster.s(2).log.start, start);
+    }
+  }
 }
 
 TEST(a_lost_snapshot_is_replaced_after_the_next_heartbeat) {
@@ -181,6 +268,38 @@ TEST(an_old_snapshot_is_ignored) {
   expect("the commit index", server.commit_index, 3);
 }
 
+TEST(a_follower_handles_a_snapshot_at_every_index) {
+  for (Index index = 1; index <= 8; ++index) {
+    for (Term term = 2; term <= (index <= 4 ? 2 : 5); ++term) {
+      situation =
+          "the log has the terms 2 2 2 2 3 4, with 2 entries compacted and 4 committed,\nand the "
+          "snapshot has index " +
+          Value(index).text + " and term " + Value(term).text;
+      Server server = new_server();
+      reply_to(server, 4, append_after(0, 0, {2, 2, 2, 2, 3, 4}, 2));
+      apply_and_compact(server);
+      reply_to(server, 4, append_after(6, 4, {}, 4));
+      const bool has_it = index <= 4 || (index <= 6 && term == index - 2);
+      const Index commit = std::max<Index>(index, 4);
+      expect_between("the reply's match index",
+                     reply_to(server, 6, snapshot_at(index, term)).match_index, index, commit);
+      expect("the last index", server.last_index(), has_it ? 6 : index);
+      expect("the last entry's term", server.log.back().term, has_it ? 4 : term);
+      expect("the commit index", server.commit_index, commit);
+    }
+  }
+}
+
+TEST(a_snapshot_counts_as_a_heartbeat) {
+  Server server = compacted_follower();
+  expect("whether a follower times out while it receives snapshots",
+         times_out_despite(server, 2, snapshot_at(3, 2)), false);
+  server.start_election();
+  reply_to(server, 3, snapshot_at(3, 2));
+  expect("a candidate's role after a snapshot of its term", role_of(server), "follower");
+  expect("the leader that it knows", server.leader, 2);
+}
+
 SECTION(8, "Requests that name a discarded entry");
 
 TEST(a_late_request_for_discarded_entries_succeeds) {
@@ -188,6 +307,13 @@ TEST(a_late_request_for_discarded_entries_succeeds) {
   const AppendEntriesReply reply = reply_to(server, 2, append_after(1, 1, {1}));
   expect("whether a follower with a snapshot at 3 accepts entry 2", reply.success, true);
   expect_between("the match index in its reply", reply.match_index, 2, 3);
+  expect("the match index after entry 3", reply_to(server, 2, append_after(2, 1, {2})).match_index,
+         3);
+  expect("the match index after a new entry 4",
+         reply_to(server, 3, append_after(3, 2, {3})).match_index, 4);
+  expect("the term of that entry", server.log[4].term, 3);
+  expect("whether it times out while it receives late requests",
+         times_out_despite(server, 3, append_after(1, 1)), false);
 }
 
 SECTION(8, "The whole program");

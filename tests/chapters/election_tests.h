@@ -85,6 +85,7 @@ TEST(a_candidate_needs_the_votes_of_a_majority) {
     vote_for(server, 2);
     expect("S1's role after S2's vote arrives twice", role_of(server), "candidate");
     deliver(server, 3, 1, RequestVoteReply{.vote_granted = false});
+    vote_for(server, 2);
     expect("S1's role after S3 denies its vote", role_of(server), "candidate");
     vote_for(server, 4);
     expect("S1's role with 3" + of_all, role_of(server), "leader");
@@ -130,6 +131,7 @@ TEST(a_candidate_follows_the_winner_of_its_term) {
   expect("a candidate's role after a heartbeat of its term", role_of(server), "follower");
   vote_for(server, 3);
   expect("its role after a late vote", role_of(server), "follower");
+  expect("its vote in that term", server.voted_for, 1);
 }
 
 SECTION(2, "Stale terms");
@@ -151,6 +153,8 @@ TEST(a_request_with_a_lower_term_is_rejected) {
   expect("S1's leader after a heartbeat of term 4", server.leader, "none");
   expect("S1's reply to that heartbeat", summary(replies), "AppendEntriesReply to S3");
   expect("the term in the reply", replies[0].term, 5);
+  expect("whether S1 times out while it receives only such heartbeats",
+         times_out_despite(server, 4, AppendEntries{}), true);
 }
 
 TEST(a_vote_from_a_lower_term_does_not_count) {
@@ -174,6 +178,16 @@ TEST(each_election_has_a_new_random_timeout) {
   expect_between("the number of different timeouts in 20 elections", timeouts.size(), 10, 20);
 }
 
+TEST(the_settings_give_the_range_of_the_timeout) {
+  for (const unsigned max : {400U, 410U}) {
+    Server server(1, {1, 2, 3}, 1, {.election_timeout_min = 400, .election_timeout_max = max});
+    for (int i = 0; i < 10; ++i) {
+      expect_between("the ticks of a timeout that is set to between 400 and " + Value(max).text,
+                     ticks_until_it_sends(server), 399, max + 1);
+    }
+  }
+}
+
 SECTION(2, "The whole program");
 
 TEST(five_servers_replace_two_leaders_but_not_a_third) {
@@ -186,11 +200,33 @@ TEST(five_servers_replace_two_leaders_but_not_a_third) {
   }
 }
 
+#if CHAPTER <= 5
+TEST(the_driver_delivers_each_message_once_and_tracks_the_leader) {
+  ::Cluster driver;  // the one in main.cpp
+  for (unsigned round = 1; round <= 2; ++round) {
+    const ServerId crashed = driver.leader;
+    if (round == 2) driver.crash(crashed);
+    for (int i = 0; i < 1000; ++i) {
+      driver.run(1);
+      expect_between("the messages in the driver's network", driver.network.size(), 0, 50);
+    }
+    expect_between("the driver's clock", driver.now, std::size_t{1000} * round, 1000 * round + 1);
+    expect("whether the driver knows of a new leader", driver.leader != crashed, true);
+    for (const auto& [id, machine] : driver.machines) {
+      const ServerId expected = round == 2 && id == crashed ? id : driver.leader;
+      expect("the leader that " + name_of(id) + " knows", machine.raft.leader, expected);
+    }
+  }
+}
+#endif
+
 #if CHAPTER == 2
 PROGRAM_TEST(main_replaces_a_crashed_leader) {
   const std::string output = run_main();
   expect_part("the output of main.cpp", output, "crashes");
   expect_part("its output after the crash", output.substr(output.find("crashes")), "is elected");
+  expect_between("the elections that it prints", count_in(output, "is elected"), 2, 20);
+  expect("whether it prints a line for S0", has(output, "S0 "), false);
 }
 #endif
 

@@ -13,15 +13,17 @@ namespace chapter_tests {
 // The part of the book that a test is about.
 struct Section {
   int chapter = 0;
-  const char* heading = "";
+  const char* heading = "";  // empty for the whole chapter
 };
+
+enum class Kind { unit, random, program };
 
 struct Test {
   Section section;
   const char* name;
   const char* file;
   int line;
-  bool runs_programs;
+  Kind kind;
   void (*run)();
 };
 
@@ -33,25 +35,27 @@ inline bool start_section(int chapter, const char* heading) {
   return true;
 }
 
-inline bool add_test(const char* name, const char* file, int line, bool programs, void (*run)()) {
-  all_tests.push_back({current_section, name, file, line, programs, run});
+inline bool add_test(const char* name, const char* file, int line, Kind kind, void (*run)()) {
+  all_tests.push_back({current_section, name, file, line, kind, run});
   return true;
 }
 
 #define PASTE(a, b) a##b
 #define NUMBERED(prefix, number) PASTE(prefix, number)
-#define DEFINE_TEST(name, programs)                                                     \
-  inline void name();                                                                   \
-  static const bool added_##name = add_test(#name, __FILE__, __LINE__, programs, name); \
+#define DEFINE_TEST(name, kind)                                                     \
+  inline void name();                                                               \
+  static const bool added_##name = add_test(#name, __FILE__, __LINE__, kind, name); \
   inline void name()
 
 // The tests that follow are about this heading of this chapter.
 #define SECTION(chapter, heading) \
   static const bool NUMBERED(section_, __COUNTER__) = start_section(chapter, heading)
 
-// A TEST calls the code in the headers. A PROGRAM_TEST starts the compiled programs.
-#define TEST(name) DEFINE_TEST(name, false)
-#define PROGRAM_TEST(name) DEFINE_TEST(name, true)
+// A TEST calls the code in the headers. So does a RANDOM_TEST, but its failures are harder to read,
+// so it runs later. A PROGRAM_TEST starts the compiled programs.
+#define TEST(name) DEFINE_TEST(name, Kind::unit)
+#define RANDOM_TEST(name) DEFINE_TEST(name, Kind::random)
+#define PROGRAM_TEST(name) DEFINE_TEST(name, Kind::program)
 
 // Anything that a test compares, as the text that a report shows.
 struct Value {
@@ -68,6 +72,9 @@ struct Value {
   template <class T>
   Value(const std::optional<T>& value) : text(value ? Value(*value).text : "none") {}
 };
+
+// A test that tries many cases describes the current one here, for the report.
+inline std::string situation;
 
 // Reports the failure and ends the test's process. It is defined in runner.h.
 [[noreturn]] inline void fail(const Value& checked, const Value& expected, const Value& got);

@@ -2,7 +2,7 @@
 // Chapter 5: membership changes.
 
 #include "programs.h"
-#include "servers.h"
+#include "short_logs.h"
 
 namespace chapter_tests {
 
@@ -51,6 +51,35 @@ TEST(a_server_uses_the_latest_configuration_in_its_log) {
   expect("the voters after that entry is overwritten", server.configuration().voters, Ids{1, 2, 3});
 }
 
+// The entry at `position`, if there is one, adds a voter whose ID depends on the entry's term.
+inline void check_voters_after(Server& server, Term term, const Terms& terms, Index position) {
+  AppendEntries request = append_after(0, 0, terms);
+  Ids voters = {1, 2, 3};
+  if (position <= terms.size()) {
+    voters.insert(static_cast<ServerId>(3 + terms[position - 1]));
+    request.entries[position - 1].configuration = Configuration{.voters = voters};
+  }
+  reply_to(server, term, request);
+  expect("the voters after the follower receives " + log_text(terms) +
+             ", with a configuration at index " + Value(position).text,
+         server.configuration().voters, voters);
+}
+
+TEST(the_configuration_follows_every_repair_of_a_short_log) {
+  for_each_pair_of_logs([](const Terms& leader, const Terms& follower) {
+    const Index common = common_prefix(leader, follower);
+    if (common == leader.size()) return;
+    for (Index before = 1; before <= 3; ++before) {
+      for (Index after = 1; after <= 3; ++after) {
+        if (before != after && std::min(before, after) <= common) continue;
+        Server server = new_server();
+        check_voters_after(server, 4, follower, before);
+        check_voters_after(server, 5, leader, after);
+      }
+    }
+  });
+}
+
 // This comes early, because the tests of catching up would blame their own section.
 SECTION(5, "Joint consensus");
 
@@ -73,6 +102,8 @@ TEST(only_a_leader_starts_a_change) {
   Cluster cluster;
   expect("change_voters on a follower", change(cluster.s(2), {1, 2}), "not_leader");
   expect("change_voters without voters", change(cluster.s(1), {}), "no_voters");
+  cluster.s(2).start_election();
+  expect("change_voters on a candidate", change(cluster.s(2), {1, 2}), "not_leader");
 }
 
 TEST(a_new_server_becomes_a_voter_after_it_has_caught_up) {
@@ -89,6 +120,46 @@ TEST(a_new_server_becomes_a_voter_after_it_has_caught_up) {
   cluster.tick(120);
   expect("S4's voters after it starts", cluster.s(4).configuration().voters, Ids{1, 2, 3, 4});
   expect("S4's commit index", cluster.s(4).commit_index, 5);
+}
+
+TEST(each_new_server_needs_the_entries_from_before_the_change) {
+  for (const Index last : {1U, 3U}) {
+    for (const ServerId slow : {4U, 5U}) {
+      situation = "a leader with " + Value(last).text + " entries adds S4 and S5";
+      Server server = new_leader();
+      for (Index i = 1; i < last; ++i) server.propose("x=1");
+      acknowledge(server, 2, last);
+      server.change_voters({1, 2, 3, 4, 5});
+      acknowledge(server, 9 - slow, last);
+      acknowledge(server, slow, last - 1);
+      expect("the voters while " + name_of(slow) + " lacks one", server.configuration().voters,
+             Ids{1, 2, 3});
+      server.propose("x=2");
+      acknowledge(server, slow, last);
+      expect("the voters when it lacks only a later one", server.configuration().voters,
+             Ids{1, 2, 3, 4, 5});
+    }
+  }
+}
+
+TEST(a_second_attempt_forgets_what_a_new_server_has_acknowledged) {
+  Cluster cluster;
+  start_empty(cluster, 4);
+  cluster.s(1).change_voters({1, 2, 3, 4, 5});
+  cluster.tick(1400);
+  expect("another change_voters after 1400 ticks without S5", change(cluster.s(1), {1, 2}),
+         "in_progress");
+  cluster.tick(110);
+  cluster.settle();
+  cluster.propose(2);
+  cluster.settle();
+  expect("what S1 sends after a late reply from S4", summary(acknowledge(cluster.s(1), 4, 2)),
+         "no message");
+  cluster.s(4) = Server(4, {}, 4);
+  cluster.s(1).change_voters({1, 2, 3, 4});
+  cluster.tick(60);
+  expect("S4's voters when it is added with an empty log", cluster.s(4).configuration().voters,
+         Ids{1, 2, 3, 4});
 }
 
 TEST(a_rejection_skips_to_the_end_of_a_short_log) {
@@ -133,6 +204,15 @@ TEST(a_change_continues_when_an_idle_voter_returns) {
   expect("the commit index", cluster.s(1).commit_index, 2);
 }
 
+TEST(a_voter_counts_as_reachable_for_the_shortest_election_timeout) {
+  Server server = new_leader();
+  acknowledge(server, 3, 1);
+  tick(server, 140);
+  server.change_voters({1, 3});
+  expect("the voters after a change that needs S3, 140 ticks after its reply",
+         server.configuration().voters, Ids{1, 3});
+}
+
 TEST(a_leader_that_steps_down_drops_its_pending_change) {
   Server server = new_leader();
   acknowledge(server, 2, 1);
@@ -161,6 +241,18 @@ TEST(a_new_leader_commits_an_entry_before_it_starts_a_change) {
          "no_commit_in_this_term");
   acknowledge(server, 2, 1);
   expect("change_voters after the no-op commits", change(server, {1, 2}), "started");
+}
+
+TEST(a_commit_from_an_earlier_term_does_not_allow_a_change) {
+  Server server = new_server();
+  reply_to(server, 1, append_after(0, 0, {1, 1}, 2));
+  elect(server);
+  expect("change_voters when all but the no-op is committed", change(server, {1, 2}),
+         "no_commit_in_this_term");
+  server.propose("x=1");
+  acknowledge(server, 2, 3);
+  expect("change_voters when all but a later command is committed", change(server, {1, 2}),
+         "started");
 }
 
 SECTION(5, "Removing a server");
@@ -199,18 +291,41 @@ TEST(a_server_may_start_an_election_until_its_removal_is_committed) {
          true);
 }
 
+TEST(the_last_two_configurations_decide_whether_a_server_starts_an_election) {
+  for (unsigned bits = 0; bits < 8; ++bits) {
+    const Ids with_s1 = subset(bits);
+    for (Index commit = 2; commit <= 4; ++commit) {
+      situation = "entries 1 to 3 are configurations, S1 is in those at " + Value(with_s1).text +
+                  ", and the commit index is " + Value(commit).text;
+      AppendEntries request = append_after(0, 0, {1, 1, 1, 1}, commit);
+      for (unsigned i = 1; i <= 3; ++i) {
+        request.entries[i - 1] =
+            configuration_entry(with_s1.contains(i) ? Ids{1, 2, 3} : Ids{2, 3});
+      }
+      if (commit < 4) request.entries.pop_back();
+      Server server = new_server();
+      reply_to(server, 1, request);
+      const bool expected = with_s1.contains(3) || (with_s1.contains(2) && commit < 3);
+      expect("whether S1 asks for votes", !tick(server, 300).empty(), expected);
+      if (!expected) expect("its role", role_of(server), "follower");
+    }
+  }
+}
+
 SECTION(5, "Disruptive servers");
 
 TEST(a_server_with_a_working_leader_ignores_vote_requests) {
   const RequestVote request{.last_log_index = 9, .last_log_term = 9};
   Server follower = new_server();
   reply_to(follower, 1, append_after(0, 0));
+  tick(follower, 140);
   deliver(follower, 3, 9, request);
-  expect("a follower's term after a RequestVote of term 9", follower.current_term, 1);
+  expect("a follower's term after a RequestVote of term 9, 140 ticks after a heartbeat",
+         follower.current_term, 1);
   Server leader = new_leader();
   deliver(leader, 3, 9, request);
   expect("a leader's role after that request", role_of(leader), "leader");
-  tick(follower, 150);
+  tick(follower, 10);
   expect("whether the follower votes after 150 ticks without a heartbeat",
          grants(follower, 3, 9, request), true);
 }
@@ -260,6 +375,44 @@ TEST(a_change_of_several_servers_goes_through_a_joint_configuration) {
   expect("S4's commit index", cluster.s(4).commit_index, 3);
 }
 
+TEST(a_server_of_either_half_of_a_joint_configuration_starts_elections) {
+  for (const Entry& entry :
+       {configuration_entry({4, 5}, {1, 2, 3}), configuration_entry({1, 2, 3}, {4, 5})}) {
+    Server server = new_server({});
+    receive_entry(server, entry, 1);
+    server.start_election();
+    expect("the number of S1's vote requests when the old voters are " +
+               Value(entry.configuration->old_voters).text,
+           server.outbox.size(), 4);
+  }
+}
+
+TEST(every_change_among_five_servers_finishes) {
+  const unsigned first = 0b111;
+  for (unsigned bits = 1; bits < 32; ++bits) {
+    if (bits == first) continue;
+    const Ids voters = subset(bits);
+    situation = "S1 changes the voters from { 1 2 3 } to " + Value(voters).text;
+    Cluster cluster;
+    for (const ServerId id : {4U, 5U}) start_empty(cluster, id);
+    cluster.s(1).change_voters(voters);
+    cluster.tick(70);
+    const bool is_joint = subset(bits ^ first).size() > 1;
+    const Index last = is_joint ? 3 : 2;
+    expect("the index of the last configuration, after a joint one only if several servers change",
+           cluster.s(1).configuration_index(cluster.s(1).last_index()), last);
+    expect("whether it is committed", cluster.s(1).commit_index >= last, true);
+    expect("whether S1 still leads", cluster.leaders().contains(1), voters.contains(1));
+    for (const ServerId id : subset(bits | first)) {
+      expect(name_of(id) + "'s voters", cluster.s(id).configuration().voters, voters);
+      expect(name_of(id) + "'s old voters", cluster.s(id).configuration().old_voters, Ids{});
+    }
+    for (const Message& message : cluster.sent) {
+      expect("whether a server sends a message to itself", message.from == message.to, false);
+    }
+  }
+}
+
 SECTION(5, "Keeping long logs fast");
 
 TEST(a_command_does_not_make_the_leader_search_its_log) {
@@ -271,6 +424,9 @@ TEST(a_command_does_not_make_the_leader_search_its_log) {
          server.last_index());
   expect("the number of commit candidates in an uncommitted log of 1,002 entries",
          server.commit_candidates().size(), 1);
+  expect("whether configuration_cache matches the log that it has just seen",
+         server.configuration_cache.matches(server.log), true);
+  expect("the indexes in the cache", server.configuration_cache.indexes.size(), 0);
 }
 
 SECTION(5, "Noticing a lost disk");
@@ -304,6 +460,20 @@ TEST(a_follower_that_only_missed_entries_is_not_reported) {
     cluster.hop();
     expect("lost_entries after a request to S2 is lost", cluster.s(1).lost_entries, Ids{});
   }
+}
+
+TEST(a_follower_is_reported_only_while_its_log_is_too_short) {
+  Server server = new_leader();
+  for (int i = 0; i < 4; ++i) server.propose("x=1");
+  for (Index last = 4; last > 0; --last) {
+    acknowledge(server, 2, 3);
+    expect("lost_entries after S2 acknowledges entry 3", server.lost_entries, Ids{});
+    deliver(server, 2, 1, AppendEntriesReply{.success = false, .last_log_index = last});
+    expect("lost_entries when S2 has acknowledged entry 3, and its log ends at " + Value(last).text,
+           server.lost_entries, last < 3 ? Ids{2} : Ids{});
+  }
+  deliver(server, 2, 2, RequestVoteReply{});
+  expect("lost_entries after S1 steps down", server.lost_entries, Ids{});
 }
 
 #if CHAPTER == 5

@@ -1,4 +1,4 @@
-"""The programs of readers who left something out, and of those who solved an exercise."""
+"""The programs of readers who left something out, changed something, or solved an exercise."""
 
 import difflib
 import re
@@ -27,7 +27,7 @@ Files = dict[str, str]
 
 @dataclass
 class Case:
-    kind: str  # listing, copy, rule or solution
+    kind: str  # listing, copy, rule, slip, variation or solution
     chapter: int
     name: str
     make_files: Callable[[], Files]  # slow, so a sample calls it only for its own cases
@@ -199,12 +199,31 @@ def deleted_rules(chapter: int) -> Iterator[Case]:
 
 def solutions(chapter: int) -> Iterator[Case]:
     for settings in sorted(ROOT.glob(f"exercises/{chapter:02}-*/*/exercise.toml")):
-        if "extends" in tomllib.loads(settings.read_text(encoding="utf-8")):
+        exercise = tomllib.loads(settings.read_text(encoding="utf-8"))
+        if "extends" in exercise and exercise["kind"] != "debug":
             files = finished(chapter)
             for diff in (settings.parent / "solution").glob("*.diff"):
                 files[diff.stem] = patched(files[diff.stem], diff.read_text(encoding="utf-8"))
             yield Case("solution", chapter, settings.parent.name, files.copy)
 
 
+def edited(chapter: int, edits: list[dict[str, str]]) -> Files:
+    files = finished(chapter)
+    for edit in edits:
+        if files[edit["file"]].count(edit["old"]) != 1:
+            raise ValueError(f"edits.toml: chapter {chapter}'s {edit['file']} must contain this "
+                             f"exactly once: {edit['old']}")
+        files[edit["file"]] = files[edit["file"]].replace(edit["old"], edit["new"])
+    return files
+
+
+def slips_and_variations(chapter: int) -> Iterator[Case]:
+    table = tomllib.loads(Path(__file__).with_name("edits.toml").read_text(encoding="utf-8"))
+    for kind, programs in table.get(str(chapter), {}).items():
+        for name, edits in programs.items():
+            yield Case(kind, chapter, name, partial(edited, chapter, edits))
+
+
 def cases_of(chapter: int) -> list[Case]:
-    return [*omissions(chapter), *deleted_rules(chapter), *solutions(chapter)]
+    return [*omissions(chapter), *deleted_rules(chapter), *solutions(chapter),
+            *slips_and_variations(chapter)]

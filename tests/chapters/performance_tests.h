@@ -47,6 +47,20 @@ TEST(a_leader_that_is_deposed_during_a_turn_sends_nothing) {
   expect("what flush sends after S1 steps down", summary(take_outbox(cluster.s(1))), "no message");
 }
 
+TEST(flush_sends_each_batch_once) {
+  Cluster cluster;
+  cluster.propose(1);
+  expect("what a second flush sends", summary(take_outbox(cluster.s(1))), "no message");
+}
+
+TEST(a_cluster_of_one_commits_without_batching) {
+  Server server = new_leader({1});
+  server.settings.batching = false;
+  server.propose("x=1");
+  take_outbox(server);
+  expect("the commit index after a command", server.commit_index, 2);
+}
+
 SECTION(13, "Flushing in the driver");
 
 // In a larger cluster, heartbeats would carry the entries, only later.
@@ -62,6 +76,16 @@ TEST(pipelining_sends_each_entry_once) {
   const std::string checked = "the entries in each request, for two turns of three commands, ";
   expect(checked + "with pipelining", request_sizes(false, true), "1 1 1 1 1 1");
   expect(checked + "with batching too", request_sizes(true, true), "3 3");
+}
+
+TEST(pipelining_continues_where_a_full_request_ends) {
+  Cluster cluster;
+  cluster.s(1).settings.max_entries_per_message = 2;
+  for (int i = 0; i < 7; ++i) cluster.s(1).propose("x=1");
+  cluster.settle();
+  expect("the entries sent to S2 for 7 commands, with 2 per request", entries_sent_to_s2(cluster),
+         7);
+  expect("S2's last index", cluster.s(2).last_index(), 8);
 }
 
 SECTION(13, "Losing a request");
@@ -93,6 +117,28 @@ TEST(a_leader_probes_after_a_loss_and_then_pipelines_again) {
   cluster.propose(6);
   expect("the entries sent to S2 for six commands after the repair", entries_sent_to_s2(cluster),
          6);
+}
+
+TEST(only_an_acknowledgment_of_new_entries_ends_a_probe) {
+  Server server = new_leader();
+  const auto sends_next_command = [&] {
+    server.propose("x=1");
+    return has(summary(take_outbox(server)), "AppendEntries to S2");
+  };
+  expect("whether S2 gets a command before its first reply", sends_next_command(), false);
+  acknowledge(server, 2, 1);
+  expect("whether it gets one after that reply", sends_next_command(), true);
+  const Messages probe =
+      deliver(server, 2, 1, AppendEntriesReply{.success = false, .last_log_index = 1});
+  expect("prev_log_index in the probe after a rejection",
+         sent_to<AppendEntries>(2, probe).prev_log_index, 1);
+  acknowledge(server, 2, 1);
+  expect("whether it gets a command after a duplicated acknowledgment", sends_next_command(),
+         false);
+  acknowledge(server, 2, 3);
+  server.propose("x=1");
+  expect("the entries in the request for a command after the probe succeeds",
+         sent_to<AppendEntries>(2, take_outbox(server)).entries.size(), 1);
 }
 
 TEST(a_new_term_starts_without_probes_in_flight) {

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Proves the chapter tests: they must notice each omission, and pass the exercises' solutions.
+"""Proves the chapter tests: they must notice each omission and slip, and pass correct programs.
 
 exceptions.toml lists the cases for which the opposite is right.
 """
@@ -29,7 +29,8 @@ CACHING_COMPILER = """#!/usr/bin/env bash
 [[ " $* " =~ \\ -o\\ ([a-z]+)\\  ]] || exit 2
 program=${BASH_REMATCH[1]} variable=CACHED_${BASH_REMATCH[1]}
 [[ ! -f ${!variable} ]] || exec cp "${!variable}" "$program"
-"$COMPILER" -include "$STANDARD_HEADERS" "$@" && cp "$program" "${!variable}"
+"$COMPILER" -include "$STANDARD_HEADERS" "$@" && cp "$program" "${!variable}.$$" &&
+  mv "${!variable}.$$" "${!variable}"
 """
 
 
@@ -83,7 +84,8 @@ class Judge:
 
     def failed_test(self, case: Case, folder: Path, option: str = "") -> str:
         variables = {"CXX": f"{self.wrapper} {option}", "COMPILER": self.compiler,
-                     "STANDARD_HEADERS": str(self.headers), DELETED_RULE: case.rule}
+                     "STANDARD_HEADERS": str(self.headers), DELETED_RULE: case.rule,
+                     "RAFT_VERIFY_COMPARE": "no"}
         for program in ("main", "server", "client"):
             tests = None if program == "client" else (case.chapter, option)
             key = repr((tests, sorted(sources_of(f"{program}.cpp", case.files).items())))
@@ -105,7 +107,8 @@ def read_options() -> argparse.Namespace:
                         help="2 to 13 (default: all)")
     parser.add_argument("--only", default="", metavar="REGEX",
                         help="run only the cases whose label matches")
-    parser.add_argument("--sample", type=int, metavar="N", help="run N random cases of each kind")
+    parser.add_argument("--sample", type=int, metavar="N",
+                        help="run N random cases of each kind, but none from edits.toml")
     parser.add_argument("--seed", type=int, default=1, help="seed for the sample (default: 1)")
     parser.add_argument("--compiler", default="g++", help="clang++ is faster (default: g++)")
     parser.add_argument("--list", action="store_true", help="list the cases without running them")
@@ -120,6 +123,7 @@ def choose(cases: list[Case], options: argparse.Namespace) -> list[Case]:
     cases = [case for case in cases if re.search(options.only, case.label)]
     if options.sample is None:
         return [case for case in cases if case.files]
+    cases = [case for case in cases if case.kind not in ("slip", "variation")]  # keeps CI short
     random.Random(options.seed).shuffle(cases)
     return [case for kind in sorted({case.kind for case in cases}) for case in
             islice((each for each in cases if each.kind == kind and each.files), options.sample)]
@@ -147,7 +151,9 @@ def main() -> None:
                 sys.exit(f"Chapter {case.chapter} fails with all of its rules: {complaint}")
         for case in cases:
             complaint = judge.complaint(case)
-            is_usual = bool(complaint) != (case.kind == "solution")
+            is_usual = bool(complaint) != (case.kind in ("solution", "variation"))
+            if case.kind == "slip" and complaint.startswith("the compiler"):
+                problems.append(f"{case.label}: does not compile; correct it in edits.toml")
             shown = complaint if options.verbose or not is_usual else complaint.partition("\n")[0]
             print(f"{case.label}: {shown or 'passes'}", flush=True)
             if is_usual and case.label in exceptions:

@@ -12,6 +12,23 @@ inline std::string without_revision(const std::string& response) {
   return response.substr(0, response.find(" at revision "));
 }
 
+inline void give_line(Replica& replica, [[maybe_unused]] const std::string& sender,
+                      const Line& line) {
+#if CHAPTER >= 12
+  replica.handle_line_from(sender, line);
+#else
+  replica.handle_line(line.client, line.text);
+#endif
+}
+
+inline void tick_replica(Replica& replica) {
+#if CHAPTER >= 11
+  replica.tick();
+#else
+  replica.raft.tick();
+#endif
+}
+
 // Replicas that exchange their messages as text. S1 starts as the leader.
 struct Database {
   std::map<ServerId, Replica> replicas;
@@ -59,12 +76,8 @@ struct Database {
     }
   }
 
-  void handle(ServerId id, [[maybe_unused]] const std::string& sender, const Line& line) {
-#if CHAPTER >= 12
-    s(id).handle_line_from(sender, line);
-#else
-    s(id).handle_line(line.client, line.text);
-#endif
+  void handle(ServerId id, const std::string& sender, const Line& line) {
+    give_line(s(id), sender, line);
     end_turn(s(id));
   }
 
@@ -86,11 +99,7 @@ struct Database {
       hop();
       for (auto& [id, replica] : replicas) {
         if (down.contains(id)) continue;
-#if CHAPTER >= 11
-        replica.tick();
-#else
-        replica.raft.tick();
-#endif
+        tick_replica(replica);
         end_turn(replica);
       }
     }

@@ -2,7 +2,7 @@
 // Chapter 3: log replication.
 
 #include "programs.h"
-#include "servers.h"
+#include "short_logs.h"
 
 namespace chapter_tests {
 
@@ -12,6 +12,9 @@ TEST(only_a_leader_accepts_a_command) {
   Server server = new_server();
   expect("what propose returns on a follower", server.propose("x=1"), "none");
   expect("the follower's last index", server.last_index(), 0);
+  Server candidate = server;
+  candidate.start_election();
+  expect("what propose returns on a candidate", candidate.propose("x=1"), "none");
   elect(server);
   expect("what propose returns on the leader", server.propose("x=1"), no_op + 1);
   expect("the new entry's term", server.log.back().term, 1);
@@ -52,6 +55,20 @@ TEST(a_follower_rejects_entries_if_the_previous_term_differs) {
   expect("the leader that it knows after the rejection", server.leader, 2);
 }
 
+TEST(a_rejected_request_still_counts_as_a_heartbeat) {
+  for (const Index prev : {2U, 3U}) {
+    situation =
+        "the log has the terms 1 1, prev_log_term is 2 and prev_log_index is " + Value(prev).text;
+    Server server = server_with({1, 1});
+    expect("whether a follower times out while it rejects the leader's requests",
+           times_out_despite(server, 2, append_after(prev, 2)), false);
+    server.start_election();
+    reply_to(server, 2, append_after(prev, 2));
+    expect("a candidate's role after it rejects a request of its term", role_of(server),
+           "follower");
+  }
+}
+
 TEST(a_follower_rejects_entries_from_an_old_leader) {
   Server server = server_with({1, 3});
   expect("whether a follower in term 3 accepts a request of term 2",
@@ -78,6 +95,19 @@ TEST(a_leader_does_not_resend_acknowledged_entries) {
   expect("the entries in a heartbeat after S2 has acknowledged all, and an older reply came late",
          heartbeat.entries.size(), 0);
   expect("its prev_log_index", heartbeat.prev_log_index, server.last_index());
+}
+
+TEST(only_a_leader_acts_on_replies) {
+  Server server = new_leader();
+  for (int i = 0; i < 3; ++i) server.propose("x=1");
+  deliver(server, 2, 2, RequestVoteReply{});
+  for (int i = 0; i < 2; ++i) {
+    situation = "a former leader is now a " + role_of(server);
+    expect("what it sends after an acknowledgment", summary(acknowledge(server, 2, 1)),
+           "no message");
+    expect("its commit index", server.commit_index, 0);
+    server.start_election();
+  }
 }
 
 TEST(a_follower_catches_up_in_requests_of_limited_size) {
@@ -128,6 +158,65 @@ TEST(a_late_request_removes_nothing) {
   expect("the match index in the reply", reply.match_index, 1);
 }
 
+// Sends the follower the leader's entries after `prev`, up to `last`.
+inline void check_request(const Terms& leader, const Terms& follower, Index prev, Index last) {
+  const std::string after = " after a request with prev_log_index " + Value(prev).text +
+                            " and the entries up to " + Value(last).text;
+  Server server = server_with(follower);
+  const Term prev_term = prev == 0 ? 0 : leader[prev - 1];
+  const auto reply =
+      reply_to(server, 5, append_after(prev, prev_term, slice(leader, prev, last), leader.size()));
+  const Index common = common_prefix(leader, follower);
+  expect("the reply's success" + after, reply.success, prev <= common);
+  expect("the follower's commit index" + after, server.commit_index, reply.success ? last : 0);
+  if (!reply.success) return;
+  expect("the terms in the follower's log" + after, terms_of(server),
+         log_text(last <= common ? follower : slice(leader, 0, last)));
+  expect("the reply's match index" + after, reply.match_index, last);
+}
+
+TEST(a_follower_handles_every_request_for_every_short_log) {
+  for_each_pair_of_logs([](const Terms& leader, const Terms& follower) {
+    for (Index last = 0; last <= leader.size(); ++last) {
+      for (Index prev = 0; prev <= last; ++prev) check_request(leader, follower, prev, last);
+    }
+  });
+}
+
+TEST(late_rejections_do_not_stop_replication) {
+  for (std::size_t acknowledged = 0; acknowledged <= 3; ++acknowledged) {
+    situation = "S2 has acknowledged " + Value(acknowledged).text + " commands";
+    Cluster cluster;
+    cluster.s(1).settings.max_entries_per_message = 1;
+    cluster.propose(acknowledged);
+    cluster.settle();
+    for (int i = 0; i < 5; ++i) cluster.deliver({2, 1, 1, AppendEntriesReply{.success = false}});
+    cluster.propose(1);
+    cluster.tick(120);
+    expect("S2's last index after five late rejections and a command, with one entry per request",
+           cluster.s(2).last_index(), cluster.s(1).last_index());
+  }
+}
+
+SECTION(3, "Backing up one entry at a time");
+
+TEST(a_leader_repairs_every_short_log_without_waiting_for_a_heartbeat) {
+  for_each_pair_of_logs([](const Terms& leader, const Terms& follower) {
+    Cluster cluster({1});
+    cluster.servers.emplace(2, server_with(follower));
+    cluster.s(2).id = 2;
+    cluster.s(1) = server_with(leader);
+    cluster.s(1).current_term = 4;
+    cluster.s(1).settings.max_entries_per_message = 1;
+    cluster.in_flight = elect(cluster.s(1));
+    cluster.propose(1);
+    cluster.settle();
+    expect("the terms in the follower's log after a command, with one entry per request",
+           terms_of(cluster.s(2)), terms_of(cluster.s(1)));
+    expect("the term of the command's entry", cluster.s(1).log.back().term, 5);
+  });
+}
+
 SECTION(3, "The leader's commit index");
 
 TEST(an_entry_is_committed_once_a_majority_has_it) {
@@ -141,6 +230,26 @@ TEST(an_entry_is_committed_once_a_majority_has_it) {
   expect("the commit index when a third has all but the last", server.commit_index, last - 1);
   acknowledge(server, 4, last);
   expect("the commit index when 3 of 5 have them all", server.commit_index, last);
+}
+
+TEST(the_commit_index_follows_the_majority_for_all_acknowledgments) {
+  for (const Ids& voters : {Ids{1, 2, 3, 4}, Ids{1, 2, 3, 4, 5}}) {
+    Server leader = new_leader(voters);
+    for (Index i = no_op; i < 3; ++i) leader.propose("x=1");
+    for (Index choice = 0; choice < 64; ++choice) {
+      const Index a = choice % 4, b = choice / 4 % 4, c = choice / 16;
+      situation = "the voters are " + Value(voters).text + ", and S2, S3 and S4 acknowledge " +
+                  Value(a).text + ", " + Value(b).text + " and " + Value(c).text + " of 3 entries";
+      Server server = leader;
+      acknowledge(server, 2, a);
+      acknowledge(server, 3, b);
+      acknowledge(server, 4, c);
+      const Index median = std::max(std::min(a, b), std::min(std::max(a, b), c));
+      expect("the commit index", server.commit_index, median);
+      expect("leader_commit in the next heartbeat",
+             sent_to<AppendEntries>(a > b ? 2 : 3, tick(server, 50)).leader_commit, median);
+    }
+  }
 }
 
 TEST(a_cluster_of_one_commits_alone) {
@@ -198,10 +307,23 @@ TEST(committed_entries_are_applied_once_and_in_order) {
 #if CHAPTER <= 4
 SECTION(3, "The whole program");
 
+TEST(the_driver_applies_each_booking_on_every_server) {
+  ::Cluster driver;  // the one in main.cpp
+  driver.run(1000);
+  for (const char* command : {"book 7A Ada", "book 7A Bob", "book 7B Eve"}) driver.propose(command);
+  driver.run(100);
+  for (const auto& [id, machine] : driver.machines) {
+    std::string seats;
+    for (const auto& [seat, name] : machine.seats) seats += seat + "=" + name + " ";
+    expect("the seats on " + name_of(id), seats, "7A=Ada 7B=Eve ");
+  }
+}
+
 PROGRAM_TEST(main_gives_the_seat_to_the_first_booking) {
   const std::string output = run_main();
   expect_part("the output of main.cpp", output, "book 7A Ada: ok");
   expect_part("the output of main.cpp", output, "book 7A Bob: taken");
+  expect_part("the output of main.cpp", output, "applies entry " + Value(no_op + 1).text + ",");
 }
 #endif
 

@@ -68,7 +68,8 @@ class Reports(unittest.TestCase):
         output = self.finish(self.start(chapter, **variables), 1)
         for pattern in patterns:
             self.assertRegex(output, pattern)
-        self.assertLess(len(output.splitlines()), 25, output)
+        self.assertLess(len(output.splitlines()), 28, output)
+        return output
 
     def test_files_from_windows_pass_without_git_and_stay_unchanged(self):
         self.write(2, "raft.h", VOTE, VOTE + "    try { throw 1; } catch (int) {}\n")
@@ -77,6 +78,8 @@ class Reports(unittest.TestCase):
         before = {file: file.read_bytes() for file in self.folder.iterdir()}
         output = self.finish(self.start(2, "../my [raft]"), 0)
         self.assertRegex(output, r"\nAll \d+ tests of chapter 2 passed\.\n\Z")
+        self.assertIn("\n  raft.h: Server::handle_request_vote\n", output)
+        self.assertNotIn("main.cpp:", output)
         self.assertEqual({file: file.read_bytes() for file in self.folder.iterdir()}, before)
         self.assertFalse((self.book / "build").exists())
 
@@ -87,10 +90,13 @@ class Reports(unittest.TestCase):
             output = self.finish(self.start(*arguments), 2)
             self.assertRegex(output, rf"\A.*verify: .*{error}.*\nUsage: .*\n\Z")
 
-    def test_a_wrong_result(self):
-        self.write(2, "raft.h", "voted_for != candidate", "false")
-        self.expect_report(2, VOTE_TEST, "second candidate\n +Expected: no\n +Got: +yes\n",
-                           VOTE_SECTION)
+    def test_wrong_results_with_the_current_chapter_first(self):
+        self.write(3, "raft.h", "voted_for != candidate", "false")
+        file = self.folder / "raft.h"
+        file.write_bytes(file.read_bytes().replace(b"conflict = index <=", b"conflict = index <"))
+        self.expect_report(3, f"(?s)/03-replication/.*{VOTE_TEST}", VOTE_SECTION,
+                           "second candidate\n +Expected: no\n +Got: +yes\n",
+                           "raft.h: Server::handle_request_vote, Server::handle_append_entries\n")
 
     def test_a_missing_typed_file(self):
         self.expect_report(2, "raft.h is missing", 'Reread: +"Messages" in .*/02-election/')
@@ -118,9 +124,11 @@ class Reports(unittest.TestCase):
                            '"Starting an election" in .*, which shows start_election',
                            CXX="g++ -fsyntax-only")
 
-    def test_an_index_out_of_range(self):
+    def test_an_index_out_of_range_without_the_comparison(self):
         self.write(2, "raft.h", VOTE, VOTE + "    grant = outbox[7].term > 0;\n")
-        self.expect_report(2, VOTE_TEST, "a crash: an index is out of range", VOTE_SECTION)
+        output = self.expect_report(2, VOTE_TEST, "a crash: an index is out of range",
+                                    VOTE_SECTION, RAFT_VERIFY_COMPARE="no")
+        self.assertNotIn("handle_request_vote", output)
 
     def test_an_endless_loop(self):
         self.write(2, "raft.h", VOTE, VOTE + "    for (volatile bool on = true; on;) {}\n")
@@ -141,6 +149,33 @@ class Reports(unittest.TestCase):
         self.assertEqual(self.running(process).count("main"), 3)  # runner, test and program
         os.killpg(process.pid, signal.SIGINT)
         self.finish(process, 130)
+
+
+class Differences(unittest.TestCase):
+    def differences(self, book, reader):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (folder / "a").write_text(book, encoding="utf-8")
+        (folder / "b").write_text(reader, encoding="utf-8")
+        return subprocess.check_output(
+            ["awk", "-f", ROOT / "tests/chapters/differences.awk", "side=book", "a", "side=reader",
+             "b"], cwd=folder, env=os.environ | {"LC_ALL": "C"}, encoding="utf-8").splitlines()
+
+    def test_comments_spacing_order_and_additions_do_not_count(self):
+        self.assertEqual(self.differences(
+            "struct S {\n  int f(int) { return a + 1; }  // don't\n  void f() {}\n};\n",
+            "struct S\n{ public: void f(){}; int g; int f(int /* }\n */)\n{return a+1;} };"), [])
+
+    def test_a_string_is_compared_exactly(self):
+        self.assertEqual(self.differences('auto a = "} // "; int b;', 'auto a = "} //"; int b;'),
+                         ["a"])
+
+    def test_every_function_of_the_final_program_is_found(self):
+        for name, text in finished(13).items():
+            if name.endswith((".h", ".cpp")):
+                functions = {f"{each.name} (missing)" for overloads in
+                             SourceFile(text.splitlines()).by_name.values() for each in overloads
+                             if each.is_function and "~" not in each.name}
+                self.assertEqual(functions - set(self.differences(text, "")), set(), name)
 
 
 class Sources(unittest.TestCase):

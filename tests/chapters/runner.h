@@ -12,6 +12,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <ctime>
 
 #include "framework.h"
 
@@ -97,13 +98,16 @@ inline void print_failure(const Test& test, const Value& checked, const Value& e
   std::string name = test.name;
   for (char& c : name) c = c == '_' ? ' ' : c;
   std::printf("\nFAILED: %s\n", name.c_str());
+  if (!situation.empty()) std::printf("  When:     %s\n", excerpt(situation).c_str());
   std::printf("  Checked:  %s\n", excerpt(checked.text).c_str());
   std::printf("  Expected: %s\n", excerpt(expected.text).c_str());
   std::printf("  Got:      %s\n", excerpt(got.text).c_str());
   std::printf("  Test:     %s:%d\n", test.file, test.line);
   const std::string page = "CHAPTER_" + Value(test.section.chapter).text;  // the script sets it
   const char* path = std::getenv(page.c_str());
-  std::printf("  Reread:   \"%s\" in %s\n", test.section.heading, path != nullptr ? path : "");
+  const std::string heading = test.section.heading;
+  const std::string place = heading.empty() ? "" : "\"" + heading + "\" in ";
+  std::printf("  Reread:   %s%s\n", place.c_str(), path != nullptr ? path : "");
   std::fflush(stdout);
 }
 
@@ -123,6 +127,14 @@ inline void fail(const Value& checked, const Value& expected, const Value& got) 
   _exit(failure_status);
 }
 
+// A test with many runs calls this before each, so that a slow machine is no endless loop.
+inline void restart_cpu_limit() {
+  rlimit cpu{};
+  getrlimit(RLIMIT_CPU, &cpu);
+  cpu.rlim_cur = static_cast<rlim_t>(std::clock() / CLOCKS_PER_SEC) + cpu_seconds;
+  setrlimit(RLIMIT_CPU, &cpu);
+}
+
 // Each test has an empty directory. The programs that it starts inherit its limits.
 [[noreturn]] inline void run_in_child(const Test& test) {
   if (mkdir(test.name, 0700) != 0 || chdir(test.name) != 0) _exit(1);
@@ -130,9 +142,8 @@ inline void fail(const Value& checked, const Value& expected, const Value& got) 
   running_test = &test;
   report_output = dup(STDOUT_FILENO);
   redirect(STDOUT_FILENO, "/dev/null", O_WRONLY);  // the code under test may print
-  const rlimit cpu{cpu_seconds, cpu_seconds + 1};
   const rlimit memory{rlim_t{1} << 30, rlim_t{1} << 30};
-  setrlimit(RLIMIT_CPU, &cpu);
+  restart_cpu_limit();
   setrlimit(RLIMIT_AS, &memory);
   std::signal(SIGPIPE, SIG_IGN);
   test.run();
@@ -147,7 +158,7 @@ inline bool passes(const Test& test) {
   if (child == 0) run_in_child(test);
 
   Timeout timeout;
-  timeout.naps_left *= test.runs_programs ? 10 : 2;
+  timeout.naps_left *= test.kind == Kind::unit ? 2 : 10;
   int status = 0;
   while (child > 0 && waitpid(child, &status, WNOHANG) == 0) {
     if (getppid() != script) kill(-getpid(), SIGKILL);  // the script was killed; end our group
@@ -166,23 +177,25 @@ inline bool passes(const Test& test) {
 }
 
 // Stops at the first failure, because one mistake usually fails many tests.
-inline bool chapter_passes(int chapter, bool programs) {
+inline bool chapter_passes(int chapter, Kind kind) {
   for (const Test& test : all_tests) {
-    if (test.section.chapter != chapter || test.runs_programs != programs) continue;
+    if (test.section.chapter != chapter || test.kind != kind) continue;
     if (!passes(test)) return false;
   }
   return true;
 }
 
-inline bool run_tests(int last_chapter, bool programs) {
+// The current chapter comes first, because the mistake is most likely in what was typed last.
+inline bool run_tests(int last_chapter, Kind kind) {
+  const bool passed = chapter_passes(last_chapter, kind);
+  if (!passed && kind == Kind::program) return false;  // another failure could mean another timeout
   for (int chapter = 2; chapter < last_chapter; ++chapter) {
-    if (chapter_passes(chapter, programs)) continue;
+    if (chapter_passes(chapter, kind)) continue;
     std::printf("That test is from chapter %d. If it used to pass, a later edit broke it.\n",
                 chapter);
-    chapter_passes(last_chapter, programs);  // may point to that edit
     return false;
   }
-  return chapter_passes(last_chapter, programs);
+  return passed;
 }
 
 // The script asks for the tests of the headers first, and then for those of the programs.
@@ -191,7 +204,8 @@ inline bool run_tests_if_asked(int chapter) {
   if (request == nullptr) return true;
   const bool programs = std::string(request) == "programs";
   unsetenv("RAFT_VERIFY_RUN");  // the tests start this same file as the reader's program
-  const bool passed = run_tests(chapter, programs);
+  const bool passed = programs ? run_tests(chapter, Kind::program)
+                               : run_tests(chapter, Kind::unit) && run_tests(chapter, Kind::random);
   if (passed && programs) {
     std::printf("All %zu tests of chapter %d passed.\n", all_tests.size(), chapter);
   }

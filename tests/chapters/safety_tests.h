@@ -25,11 +25,19 @@ inline void expect_vote(Index index, Term term, bool expected) {
 }
 
 TEST(a_server_votes_only_for_a_log_that_is_as_up_to_date) {
-  expect_vote(9, 1, false);
-  expect_vote(2, 2, false);
-  expect_vote(3, 2, true);
-  expect_vote(4, 2, true);
-  expect_vote(1, 3, true);
+  for (Term term = 1; term <= 4; ++term) {
+    for (Index index = 1; index <= 5; ++index)
+      expect_vote(index, term, term > 2 || (term == 2 && index >= 3));
+  }
+}
+
+TEST(denying_an_outdated_candidate_changes_neither_the_vote_nor_the_timer) {
+  Server server = server_with({1, 2, 2});
+  expect("whether a server times out while it denies its vote",
+         times_out_despite(server, 5, RequestVote{}), true);
+  grants(server, 2, 5);
+  expect("whether it then votes for an up-to-date candidate of the same term",
+         grants(server, 3, 5, {.last_log_index = 3, .last_log_term = 2}), true);
 }
 
 SECTION(4, "The no-op entry");
@@ -78,8 +86,23 @@ TEST(a_restart_keeps_the_term_the_vote_and_the_log) {
   expect("whether it votes for a second candidate in term 3", grants(after, 3, 3, request), false);
 }
 
-#if CHAPTER == 4
+#if CHAPTER <= 5
 SECTION(4, "Persist before sending");
+
+TEST(the_driver_saves_in_the_step_that_sends) {
+  ::Cluster driver;  // the one in main.cpp
+  for (int i = 0; i < 1100; ++i) {
+    if (i == 1000) driver.propose("book 7A Ada");
+    driver.run(1);
+    for (const Message& message : driver.network) {
+      situation = name_of(message.from) + " has just sent " + summary({message});
+      const auto& machine = driver.machines.at(message.from);
+      expect("the term on its disk", machine.disk.current_term, machine.raft.current_term);
+      expect("the vote on its disk", machine.disk.voted_for, machine.raft.voted_for);
+      expect("the size of the log on its disk", machine.disk.log.size(), machine.raft.log.size());
+    }
+  }
+}
 
 TEST(the_driver_saves_the_state_that_a_restart_needs) {
   ::Cluster driver;  // the one in main.cpp
@@ -89,8 +112,11 @@ TEST(the_driver_saves_the_state_that_a_restart_needs) {
   driver.restart(leader);
   expect("the terms in the first leader's log after main.cpp crashes and restarts it",
          terms_of(driver.machines.at(leader).raft), "1");
+  expect("its ID", driver.machines.at(leader).raft.id, leader);
 }
+#endif
 
+#if CHAPTER == 4
 PROGRAM_TEST(main_restarts_a_server_from_its_disk) {
   const std::string output = run_main();
   expect_part("the output of main.cpp", output, "restarts");

@@ -56,12 +56,24 @@ PROGRAM_TEST(the_client_checks_the_name_of_the_server) {
          has(cluster.ask(2, "status"), "is the leader"), false);
 }
 
+PROGRAM_TEST(the_clients_exit_status_shows_whether_one_server_succeeded) {
+  LiveCluster cluster;
+  cluster.start(1);
+  cluster.await("status", "S1 ");
+  for (const std::string request : {"x+=1", "x=1", "status"}) {
+    Process client({"../client", "S1", request});
+    const bool failed = client.wait() != 0;
+    expect("whether it exits with an error after it prints " + client.output(), failed,
+           !client.output().starts_with("S1 "));
+  }
+}
+
 SECTION(12, "Authenticating peers");
 
 TEST(a_message_must_come_from_the_server_that_it_names) {
   Database database;
   const std::string forged = "raft 2 1 99 AppendEntries 0 0 0";
-  for (const std::string sender : {"root", "S3"}) {
+  for (const std::string sender : {"root", "S3", "S10", "S22"}) {
     expect_prefix("the response when " + sender + " sends a message in S2's name",
                   database.ask_as(sender, forged), "error:");
   }
@@ -100,6 +112,12 @@ TEST(every_key_in_a_command_is_checked) {
   }
   database.expect_response("if safe/x 0 add safe/n 1", "1");
   database.expect_response("list safe/", "safe/n=1");
+  database.expect_response("if safe/x 0 if secret 2 safe/x=1", denied);
+  for (const char* command : {"del", "safe/x", "zzz safe/x", "safe/x=1 2"})
+    database.expect_response(command, "error:");
+  for (const char* command :
+       {"book safe/x A", "cas safe/x A B", "if safe/y 0 if safe/z 0 del safe/x"})
+    database.expect_response(command, "ok");
 }
 
 SECTION(12, "Authorization at apply time");
@@ -133,6 +151,19 @@ TEST(only_root_controls_the_cluster) {
     database.expect_response(request, denied);
   }
   database.expect_response("root\tsecret=2", "error:");
+}
+
+TEST(no_other_name_passes_for_root_or_for_the_owner_of_a_session) {
+  for (const char* user : {"abe", "alice2", "roo", "root2", "zoe"}) {
+    Database database = database_for_alice();
+    for (const char* request : {"open session", "1#1 safe/x=1"}) database.ask(request);
+    const std::string sessions = database.s(1).sessions.snapshot();
+    database.user = user;
+    for (const char* request :
+         {"get secret", "secret=2", "grant 5", "transfer 2", "1#1 safe/x=1", "1#2 safe/x=2"})
+      database.expect_response(request, denied);
+    expect("the sessions after these requests", database.s(1).sessions.snapshot(), sessions);
+  }
 }
 
 SECTION(12, "Reads and watches");

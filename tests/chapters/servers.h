@@ -121,6 +121,24 @@ inline Server new_leader(const Ids& voters = {1, 2, 3}) {
   return server;
 }
 
+// Does the server start an election while it receives this message every 100 ticks?
+inline bool times_out_despite(Server server, Term term, const Body& body) {
+  for (int i = 0; i < 4; ++i) {
+    deliver(server, 2, term, body);
+    if (!tick(server, 100).empty()) return true;
+  }
+  return false;
+}
+
+// The subset of S1 to S5 that has these bits.
+inline Ids subset(unsigned bits) {
+  Ids ids;
+  for (ServerId id = 1; id <= 5; ++id) {
+    if ((bits >> (id - 1) & 1) != 0) ids.insert(id);
+  }
+  return ids;
+}
+
 #if CHAPTER >= 3
 inline std::vector<Entry> entries_with(const std::vector<Term>& terms) {
   std::vector<Entry> entries;

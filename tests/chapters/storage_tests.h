@@ -1,7 +1,9 @@
 #pragma once
 // Chapter 7: the write-ahead log.
 
+#include "programs.h"
 #include "replicas.h"
+#include "short_logs.h"
 
 namespace chapter_tests {
 
@@ -28,6 +30,22 @@ TEST(a_save_writes_only_what_has_changed) {
   reply_to(server, 1, append_after(200, 1, {1}));
   storage.save(server);
   expect_between("the bytes written to add one entry to 200", disk.bytes_written, 1, 100);
+}
+
+TEST(every_repair_of_a_short_log_is_saved) {
+  for_each_pair_of_logs([](const Terms& leader, const Terms& follower) {
+    MemoryDisk disk;
+    Storage storage = storage_on(disk);
+    Server server = server_with(follower);
+    storage.save(server);
+    reply_to(server, 10, append_after(0, 0, leader));
+    for (int i = 0; i < 2; ++i) storage.save(server);
+    const Server loaded = after_power_failure(disk);
+    expect("the follower's log after a repair and a restart", terms_of(loaded), terms_of(server));
+    expect("its term", loaded.current_term, 10);
+    expect("the commands in its file, if each is written once", count_in(disk.data(), "x=1"),
+           follower.size() + leader.size() - common_prefix(leader, follower));
+  });
 }
 
 SECTION(7, "Writing records");
@@ -62,6 +80,18 @@ TEST(a_server_does_not_start_with_a_corrupt_record) {
   MemoryDisk disk = disk_with_three_records();
   disk.data()[disk.data().rfind("x=1")] = 'y';
   expect("whether a server accepts a file in which x=1 became y=1", can_load(disk), false);
+}
+
+TEST(zeros_before_the_last_record_are_corruption) {
+  const std::string record = make_record("entry 2 1 3:x=1");
+  for (std::size_t position = 0; position + 2 < record.size(); ++position) {
+    for (const std::string& last : {record, record.substr(0, 1)}) {
+      std::string file = record + record + last;
+      file.replace(record.size() + position, 2, 2, '\0');
+      expect("the corrupt line that read_records finds (? is a zero byte) in:\n" + file,
+             read_records(file).second, 2);
+    }
+  }
 }
 
 TEST(every_flipped_bit_is_corruption_in_its_line) {

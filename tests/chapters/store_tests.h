@@ -39,6 +39,12 @@ TEST(a_condition_compares_the_revision) {
   database.expect_response("if x 0 x=2", "failed");
   database.expect_response("if x 1 if y 1 x=2", "failed");
   database.expect_response("if x 1 if y 0 del x", "ok at revision 2");
+  for (const char* command : {"x=1", "y=1"}) database.ask(command);
+  database.expect_response("if x 2 x=2", "failed");
+  database.expect_response("if x 4 x=2", "failed");
+  database.expect_response("if x 3 x=2", "ok at revision 5");
+  database.expect_response("del z", "nothing");
+  database.expect_response("z=1", "ok at revision 6");
 }
 
 TEST(a_mistake_behind_a_condition_never_reaches_the_log) {
@@ -72,6 +78,8 @@ TEST(a_client_learns_that_it_has_missed_changes) {
   expect_prefix("the change after revision 0, when the history has only 2 and 3",
                 store.next_change("x", 0).value_or("none"), "compacted:");
   expect("the change after revision 1", store.next_change("x", 1), "x=2 at revision 2");
+  expect("the change after revision 2", store.next_change("x", 2), "x=3 at revision 3");
+  expect("a change to a key that starts with x=", store.next_change("x=", 1), "none");
 }
 
 TEST(a_listing_has_the_keys_with_a_prefix_and_the_revision) {
@@ -108,6 +116,23 @@ TEST(a_waiting_watch_moves_past_other_keys) {
          database.responses[client], "nothing new at revision 5");
 }
 
+TEST(each_watch_keeps_its_own_place) {
+  Database database({1});
+  const ClientId ahead = database.send("watch x 7");
+  const ClientId of_x = database.send("watch x 0");
+  const ClientId of_y = database.send("watch y 0");
+  database.tick(400);
+  for (const char* command : {"y=1", "x=1", "x=2"}) database.ask(command);
+  database.tick(110);
+  expect("the response to \"watch x 0\"", database.responses[of_x], "x=1 at revision 2");
+  expect("the response to \"watch y 0\"", database.responses[of_y], "y=1 at revision 1");
+  expect("the response to \"watch x 7\" at revision 3", database.responses[ahead],
+         "nothing new at revision 7");
+  const ClientId next = database.send("watch x 2");
+  database.tick(1);
+  expect("the response to \"watch x 2\"", database.responses[next], "x=2 at revision 3");
+}
+
 SECTION(11, "Serving watches");
 
 TEST(a_server_without_a_leader_rejects_a_watch) {
@@ -140,6 +165,40 @@ TEST(a_lease_takes_its_keys_with_it) {
   expect("z, which was deleted and rewritten", database.ask("get z"), "2 at revision 6");
   database.expect_response("renew 1", "no such lease");
   database.expect_response("grant 5", "lease 2");
+}
+
+TEST(a_key_belongs_to_the_lease_of_its_last_put) {
+  for (const bool restarts : {false, true}) {
+    for (const std::string lease : {"1", "2"}) {
+      situation =
+          std::string(restarts ? "after a restart from a snapshot, " : "") + "lease " + lease +
+          " expires;\nka and kb have lease 1, kc has moved from 1 to 2, and kd from 2 to none";
+      Database database({1});
+      for (const char* command : {"grant 86400", "grant 7", "grant 9", "lease 2 kd=4",
+                                  "lease 1 kc=3", "lease 1 ka=1", "lease 1 ka=1", "lease 1 kb=2"})
+        database.ask(command);
+      if (restarts) {
+        database.s(1).take_snapshot();
+        database.restart_and_elect();
+      }
+      for (const char* command : {"lease 2 kc=3", "kd=4", "ka=bad:", "ka=b d"})
+        database.ask(command);
+      database.expect_response("expire " + lease + " 0", "ok");
+      database.expect_response(
+          "list k", lease == "1" ? "kc=3 kd=4 at revision 9" : "ka=1 kb=2 kd=4 at revision 8");
+      database.expect_response("expire " + lease + " 0", "no such lease");
+      database.expect_response("renew 3", "ok");
+      database.expect_response("expire 3 2", "failed");
+    }
+  }
+}
+
+TEST(a_lease_without_keys_can_be_renewed_and_expire) {
+  Store store;
+  store.apply("grant 5");
+  for (const std::string command : {"renew 1", "renew 1", "expire 1 2"})
+    expect("the result of " + command, store.apply(command), "ok");
+  expect("a put with the expired lease", store.apply("lease 1 x=1"), "no such lease");
 }
 
 TEST(a_malformed_command_changes_nothing) {
@@ -235,13 +294,16 @@ TEST(revisions_history_and_leases_survive_a_snapshot) {
   Store store;
   Store other;
   for (const char* command :
-       {"grant 5", "grant 5", "expire 2 0", "lease 1 x=1", "renew 1", "y=2"}) {
+       {"grant 5", "grant 5", "expire 2 0", "lease 1 x=1", "renew 1", "y=2", "w=3"}) {
     store.apply(command);
   }
-  for (const char* command : {"grant 9", "lease 1 y=0"}) other.apply(command);
+  for (const char* command : {"grant 9", "grant 9", "lease 1 y=0", "v=0"}) other.apply(command);
   const std::string snapshot = store.snapshot();
   Reader in{snapshot};
   other.restore(in);
+  expect("a snapshot of the restored store", other.snapshot(), snapshot);
+  expect("the restored TTL of lease 1", other.leases.at(1).ttl, 5);
+  expect("the restored history of y", other.next_change("y", 0), "y=2 at revision 2");
   expect("the restored history", other.next_change("x", 0), "x=1 at revision 1");
   for (const std::string command : {"get x", "z=1", "grant 5", "expire 1 1", "get x", "get y"}) {
     expect("the restored store's result for " + command, other.apply(command),

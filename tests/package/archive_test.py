@@ -62,7 +62,7 @@ class Packing(unittest.TestCase):
     def test_every_scenario_exercise_and_plain_source_is_packed(self):
         for pattern in ("diagrams/**/*.raft", "tests/bugs/*.raft", "exercises/*/*/exercise.toml",
                         "exercises/own-raft/levels/*/*", "code/plain/*/*", "code/cli/copy.sh",
-                        "code/cli/plain_files.sh", "tests/chapters/run",
+                        "code/cli/plain_files.sh", "tests/chapters/run", "tests/chapters/*.awk",
                         "tests/chapters/*.h", "tests/chapters/*.cpp", "chapters/*/chapter.md"):
             expected = {f"share/raft-book/{file.relative_to(ROOT)}" for file in ROOT.glob(pattern)}
             self.assertTrue(expected, pattern)

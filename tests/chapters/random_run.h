@@ -1,0 +1,267 @@
+#pragma once
+// A seeded run with faults, in which a server handles several inputs in each turn. It must stay
+// safe throughout, and make progress once the faults end.
+
+#include "invariants.h"
+#include "node.h"
+#if CHAPTER >= 6
+#include "counter_clients.h"
+#endif
+
+namespace chapter_tests {
+
+struct RandomRun {
+  static constexpr unsigned ticks_per_round = 15;
+  static constexpr unsigned rounds_with_faults = 200;
+  static constexpr unsigned rounds_to_recover = 2000;
+
+  unsigned seed;
+  Ids first_voters;
+  ServerId size;  // with more servers than voters, the leader changes the voters at random
+  std::minstd_rand random;
+  std::map<ServerId, Node> nodes;
+  std::vector<Messages> arrivals{rounds_with_faults + rounds_to_recover + 1};  // by round
+  unsigned now = 0;
+  Ids cut_off;  // these servers reach only each other
+  ServerId paused = 0;
+  ElectionInvariants elections;
+#if CHAPTER >= 3
+  LogInvariants logs;
+#endif
+#if CHAPTER >= 6
+  CounterClients clients;
+#endif
+
+  RandomRun(unsigned my_seed, Ids voters, ServerId servers)
+      : seed(my_seed), first_voters(std::move(voters)), size(servers), random(my_seed) {
+    for (ServerId id = 1; id <= size; ++id) nodes.emplace(id, fresh_server(id));
+  }
+
+  void run() {
+    while (has_faults()) {
+      inject_faults();
+      run_round();
+    }
+    cut_off.clear();
+    paused = 0;
+    do {
+      run_round();
+    } while (now < rounds_with_faults + rounds_to_recover && obstacle() != "nothing");
+    start_situation("long after the last fault");
+    expect("what keeps the cluster from recovering", obstacle(), "nothing");
+  }
+
+  unsigned below(unsigned limit) { return static_cast<unsigned>(random() / 16 % limit); }
+  bool one_in(unsigned count) { return below(count) == 0; }
+  ServerId any_server() { return 1 + below(size); }
+  bool has_faults() const { return now < rounds_with_faults; }
+  Server& raft(ServerId id) { return nodes.at(id).raft(); }
+  ServerId last_leader() const {
+    return elections.leaders.empty() ? 1 : elections.leaders.rbegin()->second;
+  }
+
+  void start_situation(const std::string& event) const {
+    situation = "seed " + Value(seed).text + ", tick " + Value(now * ticks_per_round).text;
+    situation += ", " + event;
+  }
+
+  Server fresh_server(ServerId id) {
+    Settings settings;
+#if CHAPTER >= 4
+    settings.max_entries_per_message = seed % 2 == 0 ? 2 : 8;
+#endif
+#if CHAPTER >= 13
+    settings.batching = seed % 3 != 0;
+    settings.pipelining = seed % 4 != 0;
+#endif
+    return Server(id, first_voters.contains(id) ? first_voters : Ids{}, below(1000000), settings);
+  }
+
+  // ---- Faults
+
+  void inject_faults() {
+    if (one_in(25)) {
+      cut_off = {one_in(3) ? any_server() : last_leader()};
+      if (size > 3 && one_in(2)) cut_off.insert(any_server());
+      if (one_in(4)) cut_off.clear();
+    }
+    if (one_in(10)) paused = one_in(3) ? any_server() : 0;
+#if CHAPTER >= 4
+    if (one_in(30)) restart(any_server());
+#endif
+  }
+
+#if CHAPTER >= 4
+  void restart(ServerId id) {
+    start_situation("after " + name_of(id) + " saves its state, loses power and restarts");
+    const Server before = raft(id);
+    nodes.at(id).restart(fresh_server(id));
+    expect("its term", raft(id).current_term, before.current_term);
+    expect("its vote", raft(id).voted_for, before.voted_for);
+    expect("its last index", raft(id).last_index(), before.last_index());
+    for (Index i = start_of(before) + 1; i <= before.last_index(); ++i) {
+      expect_entry(raft(id), i, before.log[i], "which it has saved");
+    }
+    logs.commit_indexes.erase(id);
+#if CHAPTER >= 6
+    clients.disconnect(id);
+#endif
+  }
+#endif
+
+  void send(const Message& message) {
+    expect_between("the ID to which it sends a message", message.to, 1, size);
+    if (cut_off.contains(message.from) != cut_off.contains(message.to)) return;
+    if (!has_faults() || !one_in(10)) arrivals[now + 1].push_back(message);
+    if (has_faults() && one_in(15)) arrivals[now + 1 + below(30)].push_back(message);
+  }
+
+  // ---- Turns
+
+  void run_round() {
+    const Messages arriving = std::move(arrivals[now]);
+    expect_between("the number of messages in flight", arriving.size(), 0, 5000);
+    for (const Message& message : arriving) {
+      if (message.to == paused) arrivals[now + 1].push_back(message);
+    }
+    for (auto& [id, node] : nodes) {
+      if (id != paused) turn(node, arriving);
+    }
+    ++now;
+  }
+
+  void turn(Node& node, const Messages& arriving) {
+    Server& server = node.raft();
+    start_situation("in a turn of " + name_of(server.id) + ", a " + role_of(server));
+    const bool requests_first = one_in(2);
+    if (requests_first) make_requests(node);
+    unsigned received = 0;
+    for (const Message& message : arriving) {
+      if (message.to != server.id) continue;
+      if (++received <= 4) note_input(type_of(message.body) + " from " + name_of(message.from));
+      receive(node, message);
+    }
+    if (received > 4) note_input(Value(received - 4).text + " more");
+    if (!requests_first) make_requests(node);
+    for (unsigned i = 0; i < ticks_per_round; ++i) node.tick();
+
+    const Messages sent = node.end_turn();
+    elections.check(server, sent);
+    for (const Message& message : sent) send(message);
+#if CHAPTER >= 3
+    logs.check(server);
+    apply(node);
+#endif
+  }
+
+  static void note_input(const std::string& input) { situation += "\nwith " + input; }
+
+#if CHAPTER == 3
+  // Chapter 3's Raft can lose committed entries, so we supply chapter 4's rules from outside: the
+  // election restriction, and a no-op that every request of a new leader includes.
+  void receive(Node& node, Message message) {
+    Server& server = node.raft();
+    const Server& sender = raft(message.from);
+    const bool is_behind = std::pair(sender.log.back().term, sender.last_index()) <
+                           std::pair(server.log.back().term, server.last_index());
+    if (is_behind && std::holds_alternative<RequestVote>(message.body)) {
+      message.body = RequestVoteReply{.vote_granted = false};  // carries only the term
+    }
+    node.receive(message);
+    if (server.role == Role::leader && server.log.back().term != server.current_term) {
+      server.outbox.clear();
+      server.propose("no-op");
+    }
+  }
+#else
+  static void receive(Node& node, const Message& message) { node.receive(message); }
+#endif
+
+#if CHAPTER >= 3
+  void apply(Node& node) {
+    Server& server = node.raft();
+#if CHAPTER >= 6
+    node.replica.apply();
+    clients.check(node.replica, logs.committed);
+#else
+    for (Index i = server.last_applied + 1; i <= server.commit_index; ++i) {
+      expect("the entry from next_to_apply", describe(server.next_to_apply().value_or(Entry{})),
+             describe(logs.committed[i]));
+    }
+#endif
+    expect("last_applied after the turn", server.last_applied, server.commit_index);
+#if CHAPTER >= 8
+    if (server.last_applied > server.log.start && one_in(15)) node.replica.take_snapshot();
+#endif
+  }
+#endif
+
+  // ---- Clients and the operator
+
+  void make_requests([[maybe_unused]] Node& node) {
+#if CHAPTER >= 3
+    Server& server = node.raft();
+    if (!has_faults() || (server.role != Role::leader && !one_in(10))) return;
+    for (unsigned count = one_in(7) ? 1 + below(3) : 0; count > 0; --count) request(node);
+#endif
+#if CHAPTER >= 5
+    if (size > first_voters.size() && one_in(8)) {
+      const Ids voters = {any_server(), any_server(), any_server(), any_server()};
+      note_input("a change of the voters to " + Value(voters).text);
+      server.change_voters(voters);
+    }
+#endif
+#if CHAPTER >= 10
+    if (server.role == Role::leader && one_in(50)) {
+      note_input("a leadership transfer");
+      server.transfer_leadership(any_server());
+    }
+#endif
+  }
+
+#if CHAPTER >= 6
+  Line next_request(ServerId id) {
+    if (one_in(4)) return clients.get(id);
+    return CHAPTER >= 9 && one_in(2) ? clients.add_in_session(id, one_in(2)) : clients.add(id);
+  }
+
+  void request(Node& node) {
+    const Line line = next_request(node.raft().id);
+    note_input("\"" + line.text + "\"");
+    give_line(node.replica, "root", line);
+  }
+#elif CHAPTER >= 3
+  void request(Node& node) {
+    note_input("a command");
+    node.raft().propose("x=" + Value(below(1000000)).text);
+  }
+#endif
+
+  // ---- Progress
+
+  std::string obstacle() {
+    const Server& leader = raft(last_leader());
+    if (leader.role != Role::leader) return "there is no leader";
+#if CHAPTER >= 5
+    if (leader.configuration().is_joint()) return "the configuration stays joint";
+    const Ids voters = leader.configuration().voters;
+#else
+    const Ids voters = first_voters;
+#endif
+    for (const ServerId id : voters) {
+      if (raft(id).leader != leader.id) return name_of(id) + " does not follow the leader";
+#if CHAPTER >= 3
+      if (raft(id).last_applied != leader.last_index()) {
+        return name_of(id) + " has applied " + Value(raft(id).last_applied).text +
+               " of the leader's " + Value(leader.last_index()).text + " entries";
+      }
+#endif
+    }
+#if CHAPTER >= 6
+    if (!clients.waiting().empty()) return clients.waiting() + " has no response";
+#endif
+    return "nothing";
+  }
+};
+
+}  // namespace chapter_tests
