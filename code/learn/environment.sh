@@ -92,7 +92,7 @@ delete_external_environment() {
   rm -rf "$target" && say "Deleted $target."
 }
 
-# shellcheck disable=SC2034 # other files read PYTHON and USER_CACHE_HOME
+# shellcheck disable=SC2034 # other files read PYTHON, USER_CXX and USER_CACHE_HOME
 activate_environment() {
   local cache=$CHECKOUT/build/cache
   environment_prefix=$(environment_location)
@@ -102,6 +102,7 @@ activate_environment() {
   PYTHON=$environment_prefix/bin/python3
   # Settings for the system's tools, or for another environment, would mix two sets of libraries.
   export PYTHONNOUSERSITE=1
+  USER_CXX=${CXX:-}
   unset PYTHONHOME PYTHONPATH CC CXX CFLAGS CPPFLAGS CXXFLAGS LDFLAGS LD_LIBRARY_PATH
   unset CPATH C_INCLUDE_PATH CPLUS_INCLUDE_PATH LIBRARY_PATH
   # Keeps the caches of ccache, npm, zig and fontconfig out of the home directory.

@@ -34,5 +34,6 @@ do_copy() {
 do_verify() {
   cd "$CALLER_DIR" || exit
   export RAFT_PROGRAM_NAME="$TYPED_NAME verify"
+  ! environment_is_active || export CXX=$USER_CXX # the reader may need it to find OpenSSL
   exec_program "$BASH" "$CHECKOUT/tests/chapters/run" "$@"
 }

@@ -177,6 +177,11 @@ class Choice(Checkout):
         self.assert_private(self.learn("run"))
         self.assertEqual(self.installed_specs(), [])
 
+    def test_verify_keeps_the_readers_compiler(self):
+        self.write("tests/chapters/run", 'echo "$RAFT_ENVIRONMENT, $CXX"')
+        self.learn("run")
+        self.assertIn("conda, g++ -Issl", self.learn("verify", "12", CXX="g++ -Issl"))
+
     def test_a_system_that_suffices_is_used(self):
         self.install_build_tools()
         self.assertIn(f"ran with {self.system}/cmake", self.learn("run"))
