@@ -12,7 +12,7 @@ import { Keyed, make, say, set } from './svg.js';
 
 const rowHeight = 26; // before scaling
 const roleWidth = 58;
-const minRoomForRoles = 400;
+const minRoomForRoles = 520;
 
 export class LogGrid {
   /** @param {Element} group an empty SVG g element */
@@ -43,7 +43,8 @@ export class LogGrid {
     this.rows.show(servers, ({ name }) => name, (row, server) => {
       const y = (servers.indexOf(server) * rack.pitch) / scale;
       const role = server.up ? server.role : 'crashed';
-      set(row, { class: termClass(server.term), 'data-role': role, transform: `translate(0 ${y})` });
+      const transform = `translate(0 ${y})`;
+      set(row, { class: termClass(server.term), 'data-role': role, transform });
       set(row.label, { transform: `translate(${-indent} 10.5)` });
       say(row.label.lastChild, indent ? role : '');
       say(row.empty, columns.length === 0 ? 'empty log' : '');

@@ -63,7 +63,7 @@ const nameRoom = 40; // pixels for the names of the rows
 // The grid's rows grow where they take nothing from the ring.
 function roomyPitch(names, size, beside) {
   const spare = beside ? size.height - 4 * margin : isTall(size) ? size.height - 360 : 0;
-  const most = size.width >= 1000 ? 38 : 32;
+  const most = size.width >= 840 ? 38 : 32;
   return Math.max(pitchOf(size), Math.min(spare / names.length, most));
 }
 
@@ -78,9 +78,9 @@ function spotsOf(names, { width, height }, racked) {
   const { right, down } = racked
     ? roomForWords(width, height, radius)
     : roomForCards(width, height, radius);
-  const stretch = racked && !small ? 1.35 : 1.8;
+  const stretch = names.length > 6 ? 2.3 : racked && !small ? 1.35 : 1.8;
   const alone = names.length === 1 ? 0 : 1;
-  const rx = (alone * Math.min(right, down * (names.length > 6 ? 2.3 : stretch))) / farthest(Math.cos);
+  const rx = (alone * Math.min(right, down * stretch)) / farthest(Math.cos);
   // With no server at the very bottom, the ring can grow into that space.
   const lowest = Math.max(...angles.map(Math.sin));
   const slack = racked && [3, 5].includes(names.length) ? down * (1 - lowest) + 9 : 0;

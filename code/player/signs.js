@@ -37,10 +37,6 @@ const signsAndWords = [
     'an uncommitted entry; dashed until it is saved to disk',
   ],
   [
-    `${word} fill="var(--soft)" font-weight="600">2 3</text>`,
-    "next to the leader's log: the match index of S2 and S3",
-  ],
-  [
     `${box.replace('y="-9"', 'y="-11"')} fill="var(--bg)"/>` +
       '<rect x="-17" y="10" width="34" height="2.5" fill="var(--soft)"/>',
     "under a follower's log: the entries known to match the leader's (match index)",

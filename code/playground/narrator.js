@@ -55,7 +55,7 @@ const descriptions = {
     const entries = commands(log.range(commit + 1, index));
     if (role !== 'leader' || entries.length === 0) return '';
     const last = entries.at(-1);
-    const copies = [...servers.values()].filter((one) => one.log.at(last.index)?.term === last.term);
+    const copies = [...servers.values()].filter((s) => s.log.at(last.index)?.term === last.term);
     return `${server} commits ${quoted(entries)}, stored on ${copies.length} of ${servers.size} ` +
       'servers.';
   },

@@ -16,7 +16,7 @@ import { Scene } from '../drawing/scene.js';
 import { storyOf } from '../drawing/story.js';
 import { TextLog } from '../drawing/textlog.js';
 import { Timeline } from '../drawing/timeline.js';
-import { everyoneIn, isHeartbeat } from '../drawing/trace.js';
+import { everyoneIn } from '../drawing/trace.js';
 import { milliseconds, sentence } from '../drawing/words.js';
 import { returnKeysAfterPointer } from '../drawing/focus.js';
 import { h } from '../drawing/html.js';
@@ -33,8 +33,10 @@ import { Keys } from './keys.js';
 import { Lamps } from './lamps.js';
 import { menuFor, quickActions } from './main_actions.js';
 import { Narrator } from './narrator.js';
+import { paceOf } from './pace.js';
 import { Panels } from './panels.js';
 import { Rehearsal } from './rehearsal.js';
+import { rejectionOf } from './rejection.js';
 import { RingMenu } from './ring_menu.js';
 import { RingPanel } from './ring_panel.js';
 import { Settings } from './settings.js';
@@ -44,11 +46,9 @@ import { cameSoFar, justLost, timersOf } from './unfinished.js';
 
 const prefersStill = matchMedia('(prefers-reduced-motion: reduce)');
 const nothing = () => false;
-// Microseconds of virtual time per second, by what is in flight.
-const pace = { messages: 11_000, heartbeats: 22_000, nothing: 65_000 };
 const shortRun = 1500; // events whose diagram can be drawn anew while time goes on
 const atRecipient = 0.9; // how far along its link a message waits for the user to deliver it
-const errorTime = 6000; // milliseconds for which a rejected action is reported
+const errorTime = 5000; // milliseconds for which a rejected action is reported
 
 export class Playground {
   constructor(root, { stage, props, text, bug = null, layout = 'full', full = null, manual }) {
@@ -219,7 +219,8 @@ export class Playground {
     if (this.choice?.kind === 'message' && !model.last.flights.has(this.choice.id)) {
       this.choice = null;
     }
-    if (grows && rehearsal.atEnd && !this.clock.running && !this.#isManual) this.playback.glideTo(rehearsal.n);
+    const glides = grows && rehearsal.atEnd && !this.clock.running && !this.#isManual;
+    if (glides) this.playback.glideTo(rehearsal.n);
     else this.playback.goTo(rehearsal.n);
   }
 
@@ -291,7 +292,8 @@ export class Playground {
     const { rehearsal } = this;
     const end = (this.endStage ??= this.stage.stage());
     if (rehearsal.atEnd) return { end, here: end };
-    return { end, here: this.moves && !this.settling && !this.#inspectsMessage ? null : this.#pastStage() };
+    const isPassing = this.moves && !this.settling && !this.#inspectsMessage;
+    return { end, here: isPassing ? null : this.#pastStage() };
   }
 
   get #stageAtEnd() {
@@ -480,7 +482,7 @@ export class Playground {
     const { n } = rehearsal;
     const done = rehearsal.act(line);
     if (done) rehearsal.branch.actedAt ??= n;
-    this.#report(errorOf(line, rehearsal));
+    this.#report(rejectionOf(line, rehearsal));
     if (rehearsal.violation && rehearsal.atEnd) this.pause();
     this.settle();
     return done;
@@ -492,10 +494,14 @@ export class Playground {
     if (error) this.errorTimer = setTimeout(() => this.#report(''), errorTime);
   }
 
-  open(text, label, bug = null, challenge = null) {
-    this.pause();
-    this.pick(null);
+  #reset() {
     this.#report('');
+    this.pause();
+    this.select(null);
+  }
+
+  open(text, label, bug = null, challenge = null) {
+    this.#reset();
     this.settings.warn('');
     this.opened = { text, label, bug, challenge };
     this.challenges.open(challenge);
@@ -508,17 +514,13 @@ export class Playground {
   /** Runs the opened scenario again. The run so far stays available as a branch. */
   startOver() {
     const { text, label, bug } = this.opened;
-    this.pause();
-    this.pick(null);
-    this.#report('');
+    this.#reset();
     this.rehearsal.retell(text, label, bug);
     this.start();
   }
 
   undo() {
-    this.pause();
-    this.pick(null);
-    this.#report('');
+    this.#reset();
     this.rehearsal.undo();
   }
 
@@ -615,18 +617,8 @@ export class Playground {
     if (stopsHere && rehearsal.stuck) this.showTools(true); // they show the line that failed
     if (stopsHere || rehearsal.violation) return this.pause();
     this.live = true;
-    if (!rehearsal.advance(seconds * this.#pace * playback.speed)) this.pause();
-  }
-
-  get #pace() {
-    const { flights, servers } = this.rehearsal.model.last;
-    const moving = this.#stages().end.flights
-      .filter(({ held }) => !held)
-      .map(({ msg }) => flights.get(msg).sent)
-      .filter(({ to }) => !servers.get(to)?.paused);
-    if (moving.length === 0) return pace.nothing;
-    const isRoutine = (sent) => sent.quiet || isHeartbeat(sent) || !servers.get(sent.to)?.up;
-    return moving.every(isRoutine) ? pace.heartbeats : pace.messages;
+    const pace = paceOf(rehearsal.model.last, this.#stages().end);
+    if (!rehearsal.advance(seconds * pace * playback.speed)) this.pause();
   }
 
   // ---- to take with one
@@ -651,18 +643,3 @@ export class Playground {
 const isShownElsewhere = ({ kind, met }) => kind === 'caption' || (kind === 'expectation' && met);
 const happened = (event) =>
   isShownElsewhere(event) ? '' : `${sentence(event).replace(/\.$/, '')}.`;
-
-// Why the statement that was just tried had no effect, or ''.
-function errorOf(line, { mistakes, beats, model }) {
-  const [verb, name] = line.split(' ');
-  const mistake = mistakes.find(({ said }) => said);
-  if (mistake && line.startsWith('propose leader "book') && !model.last.violation) {
-    return 'There is no leader to take the booking. Try again after an election.';
-  }
-  if (mistake) return `${mistake.message}${mistake.hint ? ` (${mistake.hint})` : ''}`;
-  if (beats.at(-2)?.kind !== 'refused') return ''; // the last is its `expect refused`
-  const server = verb === 'propose' && model.last.servers.get(name);
-  return server && server.role !== 'leader'
-    ? `${name} rejects the command, because it is not the leader.`
-    : `The request “${line}” was rejected.`;
-}

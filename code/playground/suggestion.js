@@ -14,7 +14,7 @@ export function suggestion(state, seen, hasLogs) {
   const servers = [...state.servers.values()];
   const down = servers.filter(({ up }) => !up);
   const leader = leaderOf(servers);
-  if (state.violation) return 'The run has stopped. Step back to try something else, or start over.';
+  if (state.violation) return 'The run has stopped. Step back, or start over.';
   if (2 * down.length >= servers.length) {
     return 'Raft needs a majority of its servers. Click a crashed server and restart it.';
   }

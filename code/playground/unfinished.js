@@ -21,7 +21,10 @@ export function justLost({ events, flights }, time) {
   return events
     .slice(events.findLastIndex(({ t }) => t <= time - fallTime) + 1)
     .filter(({ kind }) => kind === 'lost')
-    .map(({ msg, t }) => ({ flight: flights.get(msg), fall: Math.max((time - t) / fallTime, 0.05) }));
+    .map(({ msg, t }) => ({
+      flight: flights.get(msg),
+      fall: Math.max((time - t) / fallTime, 0.05),
+    }));
 }
 
 /** The timers of the stage as the ring asks for them. */

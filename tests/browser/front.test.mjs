@@ -91,7 +91,7 @@ for (const viewport of [laptop, phone]) {
   scene(`at ${viewport.width} pixels the first screen says Raft and explains the log entries`,
     { viewport }, async (page) => {
       assert.match(await page.title(), /Raft/);
-      for (const [selector, words] of [['h1', /Raft/], ['.log-legend', /term 1\s+1:no-op\s+empty/]]) {
+      for (const [selector, words] of [['h1', /Raft/], ['.log-legend', /term 1\s+1:no-op/]]) {
         assert.match(await page.innerText(`article ${selector}`), words);
         await assertOnScreen(page, `article ${selector}`);
       }

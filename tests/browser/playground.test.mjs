@@ -565,7 +565,8 @@ test(
   'two in one page share the module, and each begins when it is in sight',
   { skip },
   async () => {
-    const options = { beside: true, reducedMotion: 'reduce', viewport: { width: 900, height: 700 } };
+    const viewport = { width: 900, height: 700 };
+    const options = { beside: true, reducedMotion: 'reduce', viewport };
     await visit(embeds, options, async (page) => {
       const [first, second] = await page.locator('.raft-playground').all();
       await page.waitForSelector('.raft-playground[data-state=ready]');

@@ -32,6 +32,8 @@ function faultsOfSlide({ current, smallestText }) {
     expect(/^Figure \d+\.\d+ \S/.test(visible('.slide-caption p')[0]?.innerText), 'no caption');
     expect(visible('svg text').length >= 2, 'no drawing');
     expect(!visible('[data-view=logs] .strip-more').length, 'a log is shortened');
+    const isTermOnly = ({ textContent }) => /^\d+$/.test(textContent);
+    expect(!visible('[data-view=logs] .log-grid .cell text').some(isTermOnly), 'an entry is cut');
   }
 
   for (const box of [document.documentElement, slide, ...visible('pre, .table-wrapper, .tabs')]) {

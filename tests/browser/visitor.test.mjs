@@ -23,7 +23,8 @@ async function push(target) {
   assert.ok(x >= 0 && y >= 0 && x + width <= screen.width && y + height <= screen.height,
     `${target} is off the screen`);
   const point = { x: x + width / 2, y: y + height / 2 };
-  if (screen.width > phone.viewport.width) return page.mouse.click(point.x, point.y, { delay: 150 });
+  const hasMouse = screen.width > phone.viewport.width;
+  if (hasMouse) return page.mouse.click(point.x, point.y, { delay: 150 });
   const devtools = await page.context().newCDPSession(page);
   const touch = (type, ...touchPoints) =>
     devtools.send('Input.dispatchTouchEvent', { type, touchPoints });
@@ -71,7 +72,7 @@ for (const [device, options] of Object.entries({ laptop, phone })) {
     });
 }
 
-visitor('the first screen has few controls, and is accessible with a menu open', {}, async (page) => {
+visitor('the first screen has few controls, and an accessible menu', {}, async (page) => {
   const controls = page.locator('.raft-playground :is(button, select, input, textarea):visible');
   assert.ok((await controls.count()) <= 11, (await controls.allInnerTexts()).join());
   await push(server(page, 'S2'));
@@ -91,7 +92,7 @@ visitor('no click or key is lost in the Actions pane', { text: elected, tools: t
     await assertRunning(page);
   });
 
-visitor('typing in the scenario pauses the clock and loses no key', { tools: true }, async (page) => {
+visitor('typing in the scenario loses no key', { tools: true }, async (page) => {
   await leader(page);
   await push(page.locator('.editor textarea'));
   await press(page, 'Control+End');
@@ -191,8 +192,8 @@ async function perform(page, step) {
   await push(button(page, action));
 }
 
-const challenges = JSON.parse(readFileSync(join(source, 'code/playground/challenges.json'), 'utf8'));
-challenges.forEach(({ folder }, i) => {
+const challenges = readFileSync(join(source, 'code/playground/challenges.json'), 'utf8');
+JSON.parse(challenges).forEach(({ folder }, i) => {
   for (const [device, options] of Object.entries(i === 0 ? { laptop, phone } : { laptop })) {
     visitor(`on a ${device}, clicks alone solve ${folder}`, options, async (page) => {
       await page.selectOption('.challenges', { index: i + 1 });

@@ -73,8 +73,9 @@ async function reopenShared(page, within, host, address, path) {
 }
 
 const sharePlayground = (folder, address, screen) =>
-  browse(folder, playground + hashOf(elected), screen, async (page, host) => {
+  browse(folder, `${playground}${hashOf(elected)}&at=3`, screen, async (page, host) => {
     await playgroundReady(page);
+    await button(page, 'More tools').click();
     await press(page, 'End');
     assert.equal(await page.locator('.ring .leader').count(), 1);
     await press(page, '1', 'c', 'ArrowLeft', 'ArrowLeft');
