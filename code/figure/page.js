@@ -8,6 +8,7 @@
 import { noSuchMoment } from '../drawing/moment.js';
 import { guide } from './guide.js';
 import { load } from '../drawing/load.js';
+import { showWithSentence } from './sentence.js';
 import { Still } from './still.js';
 
 const folder = document.currentScript.src.replace(/[^/]*$/, '');
@@ -125,7 +126,8 @@ for (const link of document.querySelectorAll('a.moment')) {
     event.preventDefault();
     keep(id, moment);
     stills.get(box)?.showPlayer(true);
-    bring(box);
+    if (link.closest('.guided')?.contains(box)) bring(box);
+    else showWithSentence(box, link);
     show();
   });
 }

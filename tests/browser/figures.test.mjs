@@ -78,7 +78,7 @@ for (const [width, height] of [[1366, 768], [390, 800]]) {
       const figure = await figureIn(page, '#scenario-04-safety-figure-8-checked');
       await figure.focus();
       await press(page, 'End');
-      const rows = await figure.locator('.ring .strip').evaluateAll((strips) =>
+      const rows = await figure.locator('.log-grid .strip').evaluateAll((strips) =>
         strips.map((strip) => strip.firstElementChild.getBoundingClientRect().toJSON()));
       assert.equal(rows.length, 5);
       for (let i = 1; i < rows.length; ++i) {
@@ -202,6 +202,29 @@ inBook('words in the text show their moment', election, still, async (page) => {
   await word.click();
   await page.waitForURL(/#scenario-[\w-]+@\d+/);
 });
+
+for (const viewport of [{ width: 1366, height: 768 }, { width: 390, height: 844 }]) {
+  inBook(`at ${viewport.width} pixels a moment shares the screen with its sentence`, election,
+    { viewport, ...still }, async (page) => {
+      const isOnScreen = async (part) => {
+        const { y, height } = await part.boundingBox();
+        return y >= 0 && y + height <= viewport.height;
+      };
+      const links = await page.locator('a.moment:not(.guided a):visible').elementHandles();
+      assert.ok(links.length >= 6);
+      for (const link of links.slice(0, 6)) {
+        await link.click({ delay: 150 });
+        await settled(page);
+        const words = await link.innerText();
+        const figure = page.locator(`${await link.getAttribute('href')} .figure`);
+        assert.ok(await isOnScreen(figure), words);
+        const quote = page.locator('.figure-quote', { hasText: words });
+        if (await quote.count()) await quote.getByRole('button').click();
+        await settled(page);
+        assert.ok(await isOnScreen(link), words);
+      }
+    });
+}
 
 inBook('the C++ that acted is lit in its listing, and the figure leads there', election, still,
   async (page) => {
