@@ -19,6 +19,7 @@ such page, it is plain text.
 from pathlib import Path
 
 from docutils import nodes
+from sphinx.application import Sphinx
 from sphinx.util.docutils import SphinxDirective, SphinxRole
 
 from made_into import builder
@@ -83,7 +84,14 @@ def apology(config):
                  "the missing packages, and then <code>./learn book</code>.</p>")]
 
 
+def on_page(app: Sphinx, page: str, _template: str, context: dict[str, object], _: object) -> None:
+    """Gives the sidebar (docs/_templates/sidebar/brand.html) its link."""
+    if is_live(app.builder, app.config):
+        context["full_playground"] = full_url(page)
+
+
 def setup(app):
+    app.connect("html-page-context", on_page)
     # Whether docs/CMakeLists.txt adds the playground's files to the finished pages.
     app.add_config_value("playground", False, "env")
     app.add_directive("playground", Playground)

@@ -16,7 +16,8 @@ EVERYDAY = {"agreement", "alarm", "apply", "batch", "bug", "client", "committed"
             "record", "replica", "revision", "role", "round", "safety", "scenario", "sector",
             "segment", "session", "simulator", "streaming", "sync", "term", "tick", "torn", "trace",
             "transaction", "truncate", "validity", "voter", "watch", "window",
-            "corruption", "cursor", "event", "hash", "latency", "member", "range", "throughput"}
+            "corruption", "cursor", "event", "hash", "latency", "member", "range", "throughput",
+            "keep-alive", "recovery", "sequence number", "token", "compaction"}
 
 
 def entry(text, terms):

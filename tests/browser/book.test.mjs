@@ -44,6 +44,7 @@ for (const [term, section, definition] of [
 
 for (const [term, target] of Object.entries({
   'pre-vote': 'chapters/10-availability/chapter.html#pre-vote',
+  'linearizable read': 'chapters/09-clients/chapter.html#readindex-reads',
   ReadIndex: 'chapters/09-clients/chapter.html#readindex-reads',
   lease: 'chapters/11-store/chapter.html#leases-and-locks',
   learner: 'chapters/10-availability/chapter.html#learners',

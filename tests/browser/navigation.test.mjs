@@ -48,6 +48,13 @@ inBook('the sidebar has each chapter in a part, and no name twice', 'docs/prefac
     assert.deepEqual(names.filter((name, i) => names.indexOf(name) !== i), []);
   });
 
+for (const name of ['Playground', 'Your own Raft']) {
+  inBook(`the sidebar leads to "${name}" in one click`, chapters[0], laptop, async (page) => {
+    await page.locator('.sidebar-shortcuts').getByRole('link', { name }).click();
+    await page.locator('h1', { hasText: name }).waitFor();
+  });
+}
+
 inBook('a group in the sidebar opens on a click, and on its own pages', 'docs/preface.html', laptop,
   async (page) => {
     const link = page.locator('.sidebar-tree a', { hasText: 'Backup and restore' });

@@ -19,7 +19,7 @@ BOOKS = ("docs/index.md", "docs/epub.md")
 PROGRAMS = ("docs/contents/programs.md", "docs/companion.md")
 TOCTREE = re.compile(r"(?:```\{toctree\}|<!-- toctree)\n(.*?)(?:```|-->)", re.DOTALL)
 PART = re.compile(r':caption: "?Part ')
-ENTRY = re.compile(r"^[^:\n].*", re.MULTILINE)
+ENTRY = re.compile(r"^(?!:)(?:.* <)?(.+?)>?$", re.MULTILINE)  # "page" or "Title <page>"
 
 # The text that some editions leave out: the links at the end of a chapter, and comments.
 HIDDEN = re.compile(r"<!-- chapter-links -->.*?<!-- end -->|<!--.*?-->", re.DOTALL)
