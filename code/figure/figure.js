@@ -74,7 +74,7 @@ class Figure {
     if (chosen !== null) return sceneEnd(this.model, chosen);
     // A whole diagram is there to be looked at before anybody leads it.
     if (this.isDiagram) return this.events.length;
-    // An exercise has no still picture, and its reader must work through the run from the start.
+    // Without a still picture, the reader must work through the run from the start.
     // A playground's reader takes over from there.
     const skips = classList.contains('has-still') && !dataset.live;
     return skips ? defaultMoment(this.model) : this.playback.opening;

@@ -200,7 +200,7 @@ def on_source(app, docname, source):
     """The heading of an exercise has the number by which the chapters and the tutor call it."""
     if docname.startswith("exercises/") and docname.endswith("/exercise"):
         source[0] = source[0].replace("# ", f"# {load(ROOT / Path(docname).parent).label} ", 1)
-    if docname == "exercises":  # a glob would put the pages in the order of their numbers
+    if docname == "docs/exercises":  # a glob would put the pages in the order of their numbers
         pages = (f"/exercises/{one.name}/exercise" for *_, found in groups() for one in found)
         source[0] = source[0].replace("/exercises/*/*/exercise", "\n".join(pages))
 

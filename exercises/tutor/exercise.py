@@ -188,8 +188,8 @@ class Exercise:
     def command(self, found):
         named = found[1] or found[2]
         path = named[1:] if named.startswith("/") else f"exercises/{self.name}/{named}"
-        return (figure_as_text(found[0])
-                + f"To see every event of the run:\n\n```text\n./learn run {path} --transcript\n```")
+        return (figure_as_text(found[0]) + "To see every event of the run:\n\n"
+                + f"```text\n./learn run {path} --transcript\n```")
 
     def for_the_judge(self, file):
         """Its facts, and the texts that it is judged by, as code/tutor/judge.h reads them. `file`

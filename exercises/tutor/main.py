@@ -134,7 +134,8 @@ def perform(words):
 def without_compiler(name, exercises, book, word):
     """Runs the command on the exercises that an installed tutor can check."""
     if word and (named := commands.find(exercises, book, word)).in_cpp:
-        raise commands.Refused(installed.needs_compiler(named.label))
+        shown = word if word == named.number else named.label
+        raise commands.Refused(installed.needs_compiler(shown))
     code = COMMANDS[name](installed.available(exercises), book, word)
     if name == "list":
         print("\n" + wrapped(installed.note_on_omitted(exercises)))

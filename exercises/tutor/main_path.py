@@ -19,8 +19,9 @@ def order_after(exercises: Sequence[Exercise], last: Exercise | None) -> list[Ex
     path, more = main_path(exercises), more_exercises(exercises)
     if last is None:
         return path + more
+    position, name = (last.chapter, last.step), last.name
     # The sorts are stable, so they only move the earlier exercises to the back.
-    path.sort(key=lambda one: (one.chapter, one.step) < (last.chapter, last.step))
+    path.sort(key=lambda one: (one.chapter, one.step) < position)
     if not last.step:
-        more.sort(key=lambda one: one.name < last.name)
+        more.sort(key=lambda one: bool(one.name < name))
     return [one for one in path + more if one != last] + [last]

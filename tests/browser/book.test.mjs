@@ -140,7 +140,7 @@ inBook('a scenario named in the text leads to its figure', 'docs/claims.html', {
 
 test('an exercise has its number, and a bug leads to its report', { skip }, () => {
   const page = (name) => readFileSync(join(book, `${name}.html`), 'utf8');
-  assert.match(page('exercises/02-election/03-split-vote/exercise'), /<h1>2\.3 /);
+  assert.match(page('exercises/02-election/03-split-vote/exercise'), /<h1>2b /);
   assert.match(page('docs/bugs'), /href="https:[^"]*hashicorp\/raft\/issues\/94"/);
 });
 

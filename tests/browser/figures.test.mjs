@@ -13,7 +13,7 @@ const slugs = readdirSync(join(source, 'chapters')).filter((name) => /^\d\d-/.te
 const chapters = slugs.map((slug) => `chapters/${slug}/chapter.html`);
 const election = 'chapters/02-election/chapter.html';
 const safety = 'chapters/04-safety/chapter.html';
-const exercise = 'exercises/02-election/01-three-candidates/exercise.html'; // has no still picture
+const wholeRun = 'docs/reading-a-trace.html'; // has no still picture
 const first = '#scenario-02-election-basic-election';
 const still = { reducedMotion: 'reduce' };
 
@@ -304,17 +304,17 @@ inBook('a playground without a picture begins by itself, and the text keeps its 
 
 // ---- where nothing plays
 
-inBook('without JavaScript a figure is its diagram', exercise, { javaScriptEnabled: false },
+inBook('without JavaScript a figure is its diagram', wholeRun, { javaScriptEnabled: false },
   async (page) => {
     const diagram = page.locator('.figure-diagram');
     await diagram.scrollIntoViewIfNeeded();
-    const file = join(book, exercise, '..', await diagram.getAttribute('src'));
+    const file = join(book, wholeRun, '..', await diagram.getAttribute('src'));
     assert.match(readFileSync(file, 'utf8'), /@font-face\{font-family:"Book Label"/);
     assert.ok((await diagram.boundingBox()).height > 300);
     assert.equal(await page.locator('.figure').isVisible(), false);
   });
 
-inBook('on paper, too', exercise, {}, async (page) => {
+inBook('on paper, too', wholeRun, {}, async (page) => {
   await figureIn(page, '.scenario'); // one that the reader has seen
   await page.pdf({ pageRanges: '1' });
   await page.waitForFunction(() =>
@@ -327,7 +327,7 @@ inBook('on paper, too', exercise, {}, async (page) => {
   assert.equal(squeezed, 0);
 });
 
-inBook('a browser that cannot unpack a run shows the diagram', exercise,
+inBook('a browser that cannot unpack a run shows the diagram', wholeRun,
   { without: 'DecompressionStream' }, async (page) => {
     await page.locator('.figure').evaluate((e) => e.scrollIntoView());
     await page.locator('.figure-diagram').waitFor();

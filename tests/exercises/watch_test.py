@@ -76,7 +76,7 @@ class Watch(unittest.TestCase):
         self.terminal.press("g")
         self.terminal.wait_for("Write a scenario in which all five servers vote")
         self.terminal.press("n")
-        self.terminal.wait_for("3b  Track what each")
+        self.terminal.wait_for("Edit +my/03-replication/01-who-knows/")
 
     def test_the_books_solution_is_compared_with_once_there_is_one(self):
         self.terminal.press("d")
