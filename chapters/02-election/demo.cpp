@@ -3,128 +3,138 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <string>
-#include <vector>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
 
-#include "cli/console/telling.h"
-#include "simulation/catalogue.h"
-#include "simulation/stage.h"
+#include "cli/console/scene.h"
 
 namespace raft {
 namespace chapter_2 {
 
+using namespace demo;
 using namespace std::chrono_literals;
-
-bool has_leader(const Stage& stage) { return stage.leader().has_value(); }
 
 bool all_know_the_leader(const Stage& stage) {
   const ServerSet servers = stage.servers();
-  return has_leader(stage) && std::all_of(servers.begin(), servers.end(), [&](ServerId server) {
+  return stage.leader() && std::all_of(servers.begin(), servers.end(), [&](ServerId server) {
            return !stage.running(server) || stage.view(server).leader == stage.leader();
          });
+}
+
+ServerId await_leader(Stage& stage) {
+  const auto is_known = [&] { return all_know_the_leader(stage); };
+  require(stage, advance_until(stage, is_known, 10s),
+          "every running server knows the leader within ten seconds");
+  return *stage.leader();
 }
 
 Term term_of(const Stage& stage, ServerId server) {
   return stage.view(server).term_and_vote.current_term;
 }
 
-// Returns false if no leader was elected.
-bool first_election(Telling& tell, Stage& stage) {
-  tell.heading("The first election");
-  tell.say(
-      "Three servers run chapter 2's code. In the tables, each server has a column, and time runs "
-      "downward in simulated milliseconds. A message takes 10 ms. Lines marked ok are claims that "
-      "this program has checked.");
-  tell.say(
-      "A term is a numbered round of voting. Every server starts as a follower in term 0, with a "
-      "random election timeout of 150 to 300 ms. The first to time out becomes a candidate: it "
-      "starts a new term, votes for itself and sends RequestVote to the others.");
-  const bool elected = stage.run_until(all_know_the_leader, 10s);
-  tell.show(stage);
-  tell.claim(elected, "a candidate won a majority of the votes and is now the leader");
-  return elected;
+void first_election(Scene& scene, Stage& stage) {
+  scene.say(
+      "A term is a numbered round of voting. Three followers start in term 0, with random election "
+      "timeouts of 150 to 300 ms. Below, each server has a column, and time runs downward in "
+      "simulated milliseconds.");
+  scene.ask("How many replies does the first candidate need in order to win?");
+  stage.caption("Three followers wait for their election timeouts.");
+  const std::size_t seen = stage.trace().events.size();
+  const auto has_leader = [&] { return stage.leader().has_value(); };
+  require(stage, advance_until(stage, has_leader, 10s), "a leader is elected within ten seconds");
+  int votes = 0;
+  for (const ServerId server : stage.servers()) {
+    votes += stage.view(server).term_and_vote.voted_for == stage.leader();
+  }
+  const ServerId leader = await_leader(stage);
+  scene.show_messages(stage, seen, "leader,", "elected");
+  scene.verdict(Finding::works, stage, votes >= 2,
+                to_string(leader) + " leads, because its own vote and one more are a majority");
 }
 
-void crash_leader(Telling& tell, Stage& stage, ServerId leader) {
+// Returns the server that crashed.
+ServerId crash_leader(Scene& scene, Stage& stage) {
+  const ServerId leader = await_leader(stage);
   const Term term = term_of(stage, leader);
-  tell.heading("The leader crashes");
-  tell.say(fmt::format(
-      "{} sends a heartbeat every 50 ms, which resets the followers' election timers. When it "
-      "crashes, the heartbeats stop and a follower times out.",
-      to_string(leader)));
-  stage.run_for(120ms);
-  tell.skip(stage);
+  pass_time(stage, 420ms);
+  require(stage, stage.leader() == leader && term_of(stage, leader) == term,
+          "heartbeats keep the leader in place");
+  scene.say(to_string(leader) +
+            " sends a heartbeat every 50 ms, which resets the followers' election timers. Now it "
+            "crashes.");
+  scene.ask("No message announces the crash. How do the others find out?");
+  stage.caption("The leader crashes, and its heartbeats stop.");
+  const std::size_t seen = stage.trace().events.size();
   stage.crash(leader);
-  const bool elected = stage.run_until(all_know_the_leader, 10s);
-  tell.show(stage);
-  tell.claim(elected && term_of(stage, *stage.leader()) > term,
-             "the other two are still a majority, and elect a leader in a higher term");
+  const ServerId successor = await_leader(stage);
+  scene.show_messages(stage, seen, "candidate", "no heartbeat came in time");
+  scene.verdict(Finding::works, stage, term_of(stage, successor) > term,
+                "the other two are still a majority, and elect a leader in a higher term");
+  return leader;
 }
 
-void restart_old_leader(Telling& tell, Stage& stage, ServerId server) {
-  tell.heading("The old leader restarts");
-  tell.say(fmt::format(
-      "{0} was in term {1} when it crashed, but it restarts in term 0. Chapter 2's server keeps "
-      "its term and vote only in memory, so a crash erases both. The next heartbeat brings {0} "
-      "up to the current term.",
-      to_string(server), term_of(stage, server).value));
-  stage.run_for(20ms);
-  tell.skip(stage);
+void restart_old_leader(Scene& scene, Stage& stage, ServerId server) {
+  const Term old_term = term_of(stage, server);
+  pass_time(stage, 20ms);
+  stage.caption("The old leader restarts.");
+  const std::size_t seen = stage.trace().events.size();
   stage.restart(server);
-  const bool follows = stage.run_until(all_know_the_leader, 10s);
-  tell.show(stage);
-  tell.claim(follows && stage.view(server).role == RoleName::follower,
-             fmt::format("{} is now in term {} and follows the new leader", to_string(server),
-                         term_of(stage, server).value));
-  tell.say(
-      "Forgetting is unsafe, because a restarted server could vote twice in one term. Chapter 4 "
-      "fixes that by saving the term and vote to disk.");
+  scene.say(fmt::format(
+      "{} led term {} when it crashed, and restarts in term {}. Until chapter 4, a server keeps "
+      "its term and vote only in memory. That is unsafe, because it could vote twice in one term.",
+      to_string(server), old_term.value, term_of(stage, server).value));
+  scene.ask("Does the old leader take over again?");
+  const ServerId leader = await_leader(stage);
+  scene.show_messages(stage, seen, "follows", "it adopts the heartbeat's term");
+  scene.verdict(Finding::works, stage, leader != server && term_of(stage, server) > old_term,
+                to_string(server) + " follows the new leader");
 }
 
-// Runs a new cluster with election timeouts in this range until it has a leader.
-std::vector<std::string> try_timeouts(std::uint64_t seed, std::uint32_t min, std::uint32_t max) {
+// Gives a new cluster ten seconds to elect a leader, and adds the outcome to the table.
+Stage try_timeouts(Table& table, std::uint64_t seed, std::uint32_t min, std::uint32_t max) {
   Stage stage({.node = *find_node_type("plain-election"),
                .seed = seed,
-               .timing = {.election_timeout_min = min, .election_timeout_max = max},
-               .record = false});
-  const bool elected = stage.run_until(has_leader, 10s);
+               .timing = {.election_timeout_min = min, .election_timeout_max = max}});
+  const auto has_leader = [&] { return stage.leader().has_value(); };
+  const bool elected = advance_until(stage, has_leader, 10s);
   Term highest;
   for (const ServerId server : stage.servers()) highest = std::max(highest, term_of(stage, server));
-  return {min == max ? fmt::format("always {} ms", min) : fmt::format("{} to {} ms", min, max),
-          to_string(highest), elected ? fmt::format("after {} ms", stage.now() / 1ms) : "none"};
+  table.add({min == max ? fmt::format("always {} ms", min) : fmt::format("{} to {} ms", min, max),
+             to_string(highest), elected ? fmt::format("after {} ms", stage.now() / 1ms) : "none"});
+  if (!elected) table.mark_row("the vote splits in every term");
+  return stage;
 }
 
-void split_votes(Telling& tell, std::uint64_t seed) {
-  tell.heading("Split votes and randomized timeouts");
-  tell.say(
-      "If all three servers time out together, each votes for itself and none gets a majority. "
-      "Here are three new clusters, each given ten seconds to elect a leader:");
-  tell.table({{"election timeout", "terms used", "leader"},
-              try_timeouts(seed, 150, 150),
-              try_timeouts(seed, 150, 155),
-              try_timeouts(seed, 150, 300)});
-  tell.say(
-      "With equal timeouts, the vote splits in every term. A range much wider than the message "
-      "delay usually lets one candidate collect its votes before another server times out.");
+void split_votes(Scene& scene) {
+  scene.say(
+      "Three new clusters each get ten seconds to elect a leader. They differ only in their "
+      "election timeouts. A message takes 10 ms.");
+  scene.ask("What happens if every server has the same timeout?");
+  Table table{"election timeout", "terms used", "leader"};
+  const Stage equal = try_timeouts(table, scene.seed(7), 150, 150);
+  try_timeouts(table, scene.seed(7), 150, 155);
+  const Stage random = try_timeouts(table, scene.seed(7), 150, 300);
+  scene.show(table);
+  scene.verdict(Finding::broken, equal, !equal.leader(),
+                "with equal timeouts, each server votes for itself, and none wins");
+  scene.verdict(Finding::works, random, random.leader().has_value(),
+                "with a wide range, one candidate gets a head start and wins");
 }
 
 }  // namespace chapter_2
 
 int demo_election(Telling& tell) {
   using namespace chapter_2;
-  const std::uint64_t seed = tell.seed(7);
   Stage stage({.node = *find_node_type("plain-election"),
                .title = "Chapter 2: leader election",
-               .servers = 3,
-               .seed = seed});
-  tell.about(stage);
-  if (!first_election(tell, stage)) return tell.end(stage);
-  const ServerId first_leader = *stage.leader();
-  crash_leader(tell, stage, first_leader);
-  restart_old_leader(tell, stage, first_leader);
-  tell.new_stage();
-  split_votes(tell, seed);
-  return tell.end(stage);
+               .seed = tell.seed(7)});
+  ServerId crashed;
+  return play(tell, "3a",
+              {{"The first election", [&](Scene& scene) { first_election(scene, stage); }},
+               {"The leader crashes", [&](Scene& scene) { crashed = crash_leader(scene, stage); }},
+               {"A restart", [&](Scene& scene) { restart_old_leader(scene, stage, crashed); }},
+               {"Split votes", split_votes}});
 }
 
 }  // namespace raft

@@ -1,111 +1,133 @@
 // Chapter 3's demo: a booking is replicated, a log is repaired, and a committed booking is lost.
 
-#include "cli/console/telling.h"
-#include "simulation/catalogue.h"
-#include "simulation/stage.h"
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "cli/console/scene.h"
 
 namespace raft {
 namespace chapter_3 {
 
-constexpr ServerId S1{1}, S2{2}, S3{3};
+using namespace demo;
 
-// Followers learn the leader's commit index from its next AppendEntries.
-void send_heartbeats(Stage& stage, ServerId leader) {
-  stage.heartbeat(leader);
-  stage.deliver_all();
+constexpr const char* adas_booking = "book 7A Ada";
+
+Stage cluster(const char* node, std::uint64_t seed) {
+  // These two hold throughout. Checking the others would stop the run before the second sale.
+  InvariantSet watched;
+  watched.add(Invariant::election_safety);
+  watched.add(Invariant::log_matching);
+  return led_by_s1({.node = *find_node_type(node), .seed = seed, .watched = watched});
 }
 
-void replicate_a_booking(Telling& tell, Stage& stage) {
-  tell.heading("Replicating a booking");
-  tell.say(
-      "Three servers run chapter 3's code. A log entry is written term:command, so 1:\"book 7A "
-      "Ada\" is Ada's booking of seat 7A, appended by the leader of term 1. In the first table, "
-      "each server has a column, and time runs downward in simulated milliseconds. Lines "
-      "marked ok are claims that this program has checked.");
-  tell.say(
-      "S1 leads term 1. It appends Ada's booking and sends it in an AppendEntries request. A reply "
-      "of \"accepted #1\" means that the follower's log matches the leader's up to index 1.");
-  stage.time_out(S1);
-  stage.deliver_all();
-  tell.skip(stage);
-  stage.propose(S1, "book 7A Ada");
-  stage.deliver_all();
-  send_heartbeats(stage, S1);
-  tell.show(stage);
-  tell.say(
-      "S1 commits the entry on the first reply, because two of three servers then store it. The "
-      "followers learn the new commit index from the next heartbeat.");
-  tell.claim(stage.store(S2).get("7A") == "Ada" && stage.store(S1) == stage.store(S2) &&
-                 stage.store(S2) == stage.store(S3),
-             "all three servers have applied Ada's booking");
+void replicate_a_booking(Scene& scene, Stage& stage) {
+  scene.say(
+      "S1 leads term 1, and Ada books seat 7A. Each row below is a server's log, and [1:7A Ada] is "
+      "her booking as an entry of term 1. \"commit\" is the highest index that the server knows to "
+      "be committed.");
+  scene.ask("How many servers must store the booking before Ada gets her ok?");
+  stage.caption("Ada books seat 7A.");
+  stage.propose(S1, adas_booking);
+  const LogIndex index = index_of(stage, S1, adas_booking);
+  require(stage, stage.view(S1).commit_index < index,
+          "S1 appends the booking, and waits for a reply");
+  scene.show_logs(stage, "S1 appends the entry, and sends AppendEntries");
+
+  round_trip(stage, S1, S2);
+  require(stage, stores(stage, S2, adas_booking) && stage.view(S1).commit_index == index,
+          "S2 stores the booking, and S1 commits it");
+  scene.show_logs(stage, "S2 replies first", {S2, index, "two of three, so S1 commits"});
+
+  settle(stage);
+  stage.caption("The next heartbeat carries the commit index.");
+  stage.heartbeat(S1);
+  settle(stage);
+  scene.show_logs(stage, "After the next heartbeat");
+  const auto has_applied = [&](ServerId server) { return stage.store(server).get("7A") == "Ada"; };
+  scene.verdict(Finding::works, stage, has_applied(S1) && has_applied(S2) && has_applied(S3),
+                "two copies commit the booking, and all three servers apply it");
 }
 
-void repair_a_log(Telling& tell, Stage& stage) {
-  tell.heading("Repairing a follower's log");
-  tell.say(
-      "A partition isolates S1, which appends Bob's booking but can't commit it. S2 wins term 2 "
-      "and commits Kim's. Each row below is a server's log, and \"commit\" is its commit index: "
-      "the highest index that it knows to be committed.");
+void repair_a_log(Scene& scene, Stage& stage) {
+  stage.caption("A partition isolates S1. Bob books 7B there, and Kim books it at the new leader.");
   stage.partition({ServerSet{S1}, ServerSet{S2, S3}});
   stage.propose(S1, "book 7B Bob");
-  stage.time_out(S2);
-  stage.deliver_all();
+  elect(stage, S2);
+  settle(stage);
   stage.propose(S2, "book 7B Kim");
-  stage.deliver_all();
-  tell.show_logs(stage);
-  tell.say(
-      "The partition heals. S1 receives an AppendEntries with a higher term and steps down. Its "
-      "entry at index 2 conflicts with the leader's, so it replaces that entry.");
+  settle(stage);
+  const LogIndex index = index_of(stage, S1, "book 7B Bob");
+  require(stage, stage.view(S1).commit_index < index && stage.store(S2).get("7B") == "Kim",
+          "Kim's booking is committed, and Bob's is only appended");
+  scene.say(
+      "A partition isolates S1, which appends Bob's booking of 7B but can't commit it. S2 wins "
+      "term 2 and commits Kim's.");
+  scene.show_logs(stage, "During the partition", {S1, index, "conflicts with S2's"});
+  scene.ask("The partition heals. Which entry survives?");
+
+  stage.caption("The partition heals.");
   stage.heal();
-  send_heartbeats(stage, S2);
-  tell.show_logs(stage);
-  tell.claim(*stage.view(S1).log == *stage.view(S2).log, "S1's log matches the leader's");
-  tell.claim(stage.store(S1).get("7B") == "Kim",
-             "Bob's deleted booking was never applied, so seat 7B was sold only once");
+  stage.heartbeat(S2);
+  settle(stage);
+  require(stage, *stage.view(S1).log == *stage.view(S2).log, "S1's log matches the leader's");
+  scene.show_logs(stage, "After the next heartbeat", {S1, index, "replaced"});
+  scene.verdict(Finding::safe, stage, stage.store(S1).get("7B") == "Kim",
+                "Bob's booking was never applied, so 7B is sold once");
 }
 
-void lose_a_booking(Telling& tell, Stage& stage) {
-  tell.heading("Losing a committed entry");
-  tell.say("Lee's booking reaches S1 but not S3. That is a majority, so S2 commits it.");
-  stage.propose(S2, "book 7C Lee");
+Stage run_stale_candidate(Stage stage) {
+  stage.caption("Ada's booking reaches S2, but not S3.");
+  stage.propose(S1, adas_booking);
   stage.drop({.to = S3});
-  stage.deliver_all();
-  tell.show_logs(stage);
-  tell.say(
-      "S2 crashes, and S3 times out first. S1 votes for it, because this chapter's elections "
-      "ignore the logs. Bob then asks the new leader for seat 7C.");
-  stage.crash(S2);
-  stage.time_out(S3);
-  stage.deliver_all();
-  stage.propose(S3, "book 7C Bob");
-  stage.deliver_all();
-  tell.show_logs(stage);
-  tell.claim(stage.store(S2).get("7C") == "Lee" && stage.store(S3).get("7C") == "Bob",
-             "seat 7C is sold twice: S2 gave it to Lee, and S3 gave it to Bob");
-  tell.say(
-      "Each term had one leader, and the consistency check worked. But two servers applied "
-      "different commands at index 3, which violates State Machine Safety. Chapter 4's election "
-      "restriction would have kept S3 from winning.");
+  settle(stage);
+  require(stage, stage.store(S1).get("7A") == "Ada", "S1 commits Ada's booking with S2");
+  stage.caption("S1 crashes, S3 times out first, and Bob asks S3 for seat 7A.");
+  stage.crash(S1);
+  hold_election(stage, S3);
+  settle(stage);
+  stage.propose(S3, "book 7A Bob");
+  settle(stage);
+  return stage;
+}
+
+// With --mine, the first run may already have the election restriction.
+void show_who_has_the_seat(Scene& scene, const Stage& stage, std::string_view title) {
+  const LogIndex index = index_of(stage, S1, adas_booking);
+  if (stores(stage, S2, adas_booking)) {
+    scene.show_logs(stage, title, {S2, index, "still there"});
+    scene.verdict(Finding::safe, stage, !stage.leader(), "S3 is not elected, and Ada keeps 7A");
+  } else {
+    scene.show_logs(stage, title, {S2, index, "Ada's booking is overwritten"});
+    scene.verdict(Finding::broken, stage, stage.store(S3).get("7A") == "Bob",
+                  "7A is sold twice: S1 gave it to Ada, and S3 gave it to Bob");
+  }
+}
+
+void lose_a_booking(Scene& scene) {
+  const Stage now = run_stale_candidate(cluster("plain-replication", scene.seed(7)));
+  const Stage next = run_stale_candidate(cluster("plain-safety", scene.seed(7)));
+  scene.say(
+      "In a new cluster, Ada's booking reaches S2 but not S3. That is a majority, so she gets her "
+      "ok. Then S1 crashes, S3 times out first, and Bob asks S3 for the same seat.");
+  scene.ask("Ada's booking is committed. Can she still lose it?");
+  show_who_has_the_seat(scene, now, "With the program so far");
+  show_who_has_the_seat(scene, next, "With chapter 4's voters, which compare logs");
 }
 
 }  // namespace chapter_3
 
 int demo_replication(Telling& tell) {
   using namespace chapter_3;
-  // These two hold throughout. Checking the others would stop the run before the second sale.
-  InvariantSet watched;
-  watched.add(Invariant::election_safety);
-  watched.add(Invariant::log_matching);
-  Stage stage({.node = *find_node_type("plain-replication"),
-               .title = "Chapter 3: log replication",
-               .servers = 3,
-               .seed = tell.seed(7),
-               .watched = watched});
-  tell.about(stage);
-  replicate_a_booking(tell, stage);
-  repair_a_log(tell, stage);
-  lose_a_booking(tell, stage);
-  return tell.end(stage);
+  std::optional<Stage> stage;
+  const auto replicate = [&](Scene& scene) {
+    replicate_a_booking(scene, stage.emplace(cluster("plain-replication", scene.seed(7))));
+  };
+  return play(tell, "3a",
+              {{"Replicating a booking", replicate},
+               {"Repairing a log", [&](Scene& scene) { repair_a_log(scene, *stage); }},
+               {"Losing a committed entry", lose_a_booking}});
 }
 
 }  // namespace raft

@@ -3,103 +3,92 @@
 #include <fmt/format.h>
 
 #include <string>
-#include <string_view>
+#include <vector>
 
-#include "cli/console/telling.h"
-#include "simulation/catalogue.h"
-#include "simulation/stage.h"
+#include "cli/console/scene.h"
 
 namespace raft {
 namespace chapter_4 {
 
-constexpr ServerId S1{1}, S2{2}, S3{3}, S4{4}, S5{5};
+using namespace demo;
+
+constexpr const char* booking = "book 7A Ada";
+constexpr LogIndex booking_index{2};
 
 // Figure 8 needs a follower to receive an old entry without the leader's no-op, so each
 // AppendEntries carries one entry. Only `watched` is checked if a rule is disabled.
-Stage cluster(unsigned servers, const std::string& disabled = "",
-              Invariant watched = Invariant::leader_completeness) {
+StageSetup cluster(unsigned servers, const std::string& disabled = "",
+                   Invariant watched = Invariant::leader_completeness) {
   InvariantSet invariants = disabled.empty() ? InvariantSet::all() : InvariantSet{};
   invariants.add(watched);
-  return Stage({.node = *find_node_type("plain-safety", disabled),
-                .title = "Chapter 4: safety" + (disabled.empty() ? "" : ", without " + disabled),
-                .servers = servers,
-                .entries_per_message = 1,
-                .watched = invariants});
+  return {.node = *find_node_type("plain-safety", disabled),
+          .servers = servers,
+          .entries_per_message = 1,
+          .watched = invariants};
 }
 
-void hold_election(Stage& stage, ServerId candidate) {
-  stage.time_out(candidate);
-  stage.deliver({.kind = kind_of<RequestVote>()});
-  stage.deliver({.kind = kind_of<RequestVoteReply>()});
+bool is_confirmed(const Stage& stage) { return stage.store(S1).get("7A") == "Ada"; }
+
+// ---- The election restriction
+
+Stage run_stale_candidate(const StageSetup& setup) {
+  Stage stage = led_by_s1(setup);
+  stage.caption("Ada's booking reaches S2, but not S3.");
+  stage.propose(S1, booking);
+  stage.drop({.to = S3});
+  settle(stage);
+  require(stage, is_confirmed(stage), "S1 commits Ada's booking with S2");
+  require(stage, index_of(stage, S2, booking) == booking_index, "the booking follows S1's no-op");
+  stage.caption("S1 crashes, and S3 asks for votes.");
+  stage.crash(S1);
+  hold_election(stage, S3);
+  return stage;
 }
+
+void election_restriction(Scene& scene) {
+  scene.say(
+      "Ada's booking, [1:7A Ada], is committed on S1 and S2. Then S1 crashes. S3, which missed the "
+      "booking, asks for votes.");
+  scene.ask("Does S2 vote for S3?");
+  const Stage without = run_stale_candidate(cluster(3, "election-restriction"));
+  scene.show_logs(without, "Without the election restriction",
+                  {S3, booking_index, "Ada is missing"});
+  scene.verdict(Finding::broken, without, violates(without, "Leader Completeness"),
+                "S3 leads without a committed entry (Leader Completeness)");
+
+  const Stage with = run_stale_candidate(cluster(3));
+  require(with, with.view(S2).term_and_vote.voted_for != S3, "S2 denies its vote");
+  scene.show_logs(with, "With it", {S2, booking_index, "so S2 denies its vote"});
+  scene.verdict(Finding::safe, with, !with.leader(), "S3 is not elected, and Ada keeps 7A");
+}
+
+// ---- Figure 8 of the paper, with terms one lower
 
 // The restarted server's first election is for a term that another server has already won.
 void restart_and_elect(Stage& stage, ServerId server) {
   stage.restart(server);
   stage.time_out(server);
   stage.drop();
-  hold_election(stage, server);
+  elect(stage, server);
 }
 
-void round_trip(Stage& stage, ServerId from, ServerId to) {
-  stage.deliver({.from = from, .to = to});
-  stage.deliver({.from = to, .to = from});
-}
-
-void claim_violation(Telling& tell, const Stage& stage, std::string_view invariant,
-                     std::string_view reason) {
-  tell.claim(stage.violation() && stage.violation()->invariant == invariant,
-             fmt::format("{} is violated: {}", invariant, reason));
-}
-
-// ---- The election restriction
-
-Stage run_stale_candidate(Stage stage) {
-  hold_election(stage, S1);
-  stage.deliver_all();
-  stage.propose(S1, "book 7A Ada");
-  stage.drop({.to = S3});
-  stage.deliver_all();
-  stage.crash(S1);
-  hold_election(stage, S3);
-  return stage;
-}
-
-void election_restriction(Telling& tell) {
-  tell.heading("The election restriction");
-  tell.say(
-      "Chapter 4 adds three rules. We'll run its code with each rule disabled, and then repeat the "
-      "run with the rule enabled. Lines marked ok are claims that this program has checked.");
-  tell.say(
-      "Each table row shows a server's log. An entry is written term:command, and 1:- is the "
-      "no-op, an empty entry, that the leader of term 1 appends when it is elected. \"commit\" is "
-      "the highest index that the server knows to be committed.");
-  tell.say(
-      "S1 commits Ada's booking with S2 and crashes. S3, which never received the booking, starts "
-      "an election. Without the election restriction, S2 votes for it:");
-  const Stage without = run_stale_candidate(cluster(3, "election-restriction"));
-  tell.show_logs(without);
-  claim_violation(tell, without, "Leader Completeness", "leader S3 is missing a committed entry");
-  tell.say("With the restriction, S2 denies its vote, because its own log is more up-to-date:");
-  const Stage with = run_stale_candidate(cluster(3));
-  tell.show_logs(with);
-  tell.claim(!with.violation() && !with.leader(), "S3 is not elected, and Ada's booking survives");
-}
-
-// ---- Figure 8 of the paper, with terms one lower
-
-void append_in_two_terms(Stage& stage) {
-  hold_election(stage, S1);
-  stage.deliver_all();
-  stage.propose(S1, "book 7A Ada");
+// Returns the cluster after each of the stages (a) to (d).
+std::vector<Stage> run_figure_8(const StageSetup& setup) {
+  std::vector<Stage> stages;
+  Stage stage = led_by_s1(setup);
+  stage.caption("(a) S1 sends Ada's booking only to S2.");
+  stage.propose(S1, booking);
   stage.deliver({.from = S1, .to = S2});
   stage.drop();
-  stage.crash(S1);
-  hold_election(stage, S5);
-  stage.drop();
-}
+  stages.push_back(stage);
 
-void replicate_the_old_entry(Stage& stage) {
+  stage.caption("(b) S1 crashes, and S5 asks for votes.");
+  stage.crash(S1);
+  elect(stage, S5);
+  stage.drop();
+  stages.push_back(stage);
+
+  stage.caption("(c) S5 crashes. S1 restarts, and sends the booking to S3.");
   stage.crash(S5);
   restart_and_elect(stage, S1);
   stage.drop({.to = S4});
@@ -107,61 +96,77 @@ void replicate_the_old_entry(Stage& stage) {
   round_trip(stage, S1, S2);
   round_trip(stage, S1, S3);  // S3 rejects the no-op
   round_trip(stage, S1, S3);  // and accepts the booking
-}
+  require(stage, stores(stage, S3, booking), "S3 receives the booking in stage (c)");
+  stages.push_back(stage);
 
-void elect_s5_again(Stage& stage) {
+  stage.caption("(d) S1 crashes, and S5 restarts.");
   stage.crash(S1);
   stage.drop();
   restart_and_elect(stage, S5);
+  settle(stage);
+  require(stage, !stores(stage, S3, booking), "S5 overwrites the booking in stage (d)");
+  stages.push_back(stage);
+  return stages;
 }
 
-Stage figure_8_unchecked(Telling& tell) {
-  Stage stage = cluster(5, "commit-current-term");
-  tell.about(stage);
-  tell.heading("Figure 8 and the commit check");
-  tell.say(
-      "This five-server run is Figure 8 of the Raft paper. S1 leads term 1, and replicates Ada's "
-      "booking only to S2 before it crashes. S5 wins term 2 with votes from S3 and S4, and appends "
-      "its no-op at the same index:");
-  append_in_two_terms(stage);
-  tell.show_logs(stage);
-  tell.say(
-      "S5 crashes. S1 restarts, wins term 3 and replicates the booking to S3. Three of five "
-      "servers now store it. The commit check is disabled, so S1 commits it, although it is an "
-      "entry from an earlier term:");
-  replicate_the_old_entry(stage);
-  tell.show_logs(stage);
-  tell.say(
-      "S1 crashes and S5 restarts. S3 and S4 elect S5 in term 4, because its last entry has term 2 "
-      "and theirs have term 1:");
-  elect_s5_again(stage);
-  tell.show_logs(stage);
-  claim_violation(tell, stage, "Leader Completeness", "leader S5 is missing a committed entry");
-  tell.new_stage();
-  return stage;
+// As in the paper, an entry shows only its term. Ada's also shows her name.
+std::string terms_in_log(const Stage& stage, ServerId server) {
+  std::string text;
+  for (const Entry& entry : stage.view(server).log->entries()) {
+    text += "[" + to_string(entry.term) + (entry.command.bytes() == booking ? ":Ada]" : "]");
+  }
+  return text;
 }
 
-void figure_8_checked(Telling& tell) {
-  tell.say(
-      "With the commit check, a leader counts replicas only for entries of its current term. In "
-      "the same run, S1's commit index stays at 0, where its restart left it. S5 still wins, and "
-      "overwrites the booking on S2 and S3:");
-  Stage stage = cluster(5);
-  append_in_two_terms(stage);
-  replicate_the_old_entry(stage);
-  elect_s5_again(stage);
-  stage.deliver_all();
-  tell.show_logs(stage);
-  tell.claim(!stage.violation() && stage.leader() == S5 && stage.store(S1).values().empty(),
-             "no invariant is violated: the booking was never committed or confirmed");
+Table side_by_side(const std::vector<Stage>& stages, char letter) {
+  std::vector<Table::Row> rows = {{""}, {"S1"}, {"S2"}, {"S3"}, {"S4"}, {"S5"}, {"Ada"}};
+  for (const Stage& stage : stages) {
+    require(stage, stage.leader().has_value(), "each stage ends with a leader");
+    rows.front().push_back(fmt::format("({}) {} leads", letter++, to_string(*stage.leader())));
+    for (const ServerId server : stage.servers()) {
+      rows[server.value].push_back(terms_in_log(stage, server));
+    }
+    rows.back().emplace_back(is_confirmed(stage) ? "has her ok" : "waits");
+  }
+  Table table;
+  for (const Table::Row& row : rows) table.add_row(row);
+  return table;
+}
+
+void figure_8(Scene& scene) {
+  scene.say(
+      "(a) Ada's booking reaches only S2. (b) S1 crashes, and S5 wins term 2 without it. (c) S5 "
+      "crashes. S1 wins term 3, and copies the booking to S3. (d) S1 crashes, and S5 wins term 4. "
+      "Each entry below shows its term.");
+  scene.ask("In (c), three of five servers store the booking. Is it safe to commit?");
+  const std::vector<Stage> without =
+      run_figure_8(cluster(5, "commit-current-term", Invariant::state_machine_safety));
+  Table table = side_by_side(without, 'a');
+  table.mark_cell(3, "too early");
+  scene.show(table, "Without the commit check");
+  scene.verdict(Finding::broken, without.back(), violates(without.back(), "State Machine Safety"),
+                "in (d), S5 overwrites a confirmed booking (State Machine Safety)");
+
+  const std::vector<Stage> with = run_figure_8(cluster(5));
+  Stage other_ending = with[2];
+  round_trip(other_ending, S1, S3);
+  require(other_ending, is_confirmed(other_ending), "S1 commits once S3 stores its no-op");
+  table = side_by_side({with[2], with[3], other_ending}, 'c');
+  table.mark_cell(3, "[3] is on a majority");
+  scene.show(table, "With it, (c) ends either in (d), or in (e) if S1 survives");
+  scene.verdict(Finding::safe, with.back(), !is_confirmed(with.back()),
+                "Ada gets her ok only when the booking can no longer be overwritten");
 }
 
 // ---- Persistence
 
-Stage run_second_vote(Stage stage) {
+Stage run_second_vote(const StageSetup& setup) {
+  Stage stage(setup);
   stage.time_out(S1);
   round_trip(stage, S1, S2);
+  require(stage, stage.leader() == S1, "S1 wins with S2's vote");
   stage.drop();
+  stage.caption("S2 crashes and restarts. S3 asks for its vote in the same term.");
   stage.crash(S2);
   stage.restart(S2);
   stage.time_out(S3);
@@ -169,30 +174,41 @@ Stage run_second_vote(Stage stage) {
   return stage;
 }
 
-void persistence(Telling& tell) {
-  tell.heading("Persistence");
-  tell.say(
+Table votes(const Stage& stage) {
+  Table table{"", "role", "term", "voted for"};
+  for (const ServerId server : stage.servers()) {
+    const auto [term, vote] = stage.view(server).term_and_vote;
+    table.add({to_string(server), role_or_crashed(stage, server), to_string(term),
+               vote ? to_string(*vote) : "none"});
+    if (server == S2 && vote) table.mark_row(vote == S1 ? "restored from disk" : "its second vote");
+  }
+  return table;
+}
+
+void persistence(Scene& scene) {
+  scene.say(
       "S1 wins term 1 with S2's vote, and S2 crashes and restarts. S3 has received nothing, and "
-      "also requests votes for term 1. If S2 did not persist its vote, it votes again:");
+      "also requests votes for term 1.");
+  scene.ask("Does S2 vote again?");
   const Stage without = run_second_vote(cluster(3, "persist-vote", Invariant::election_safety));
-  tell.show_votes(without);
-  claim_violation(tell, without, "Election Safety", "term 1 has two leaders");
-  tell.say("If S2 restores its vote from disk, it denies S3's request:");
+  scene.show(votes(without), "Without a persistent vote");
+  scene.verdict(Finding::broken, without, violates(without, "Election Safety"),
+                "term 1 has two leaders (Election Safety)");
+
   const Stage with = run_second_vote(cluster(3));
-  tell.show_votes(with);
-  tell.claim(!with.violation() && with.view(S3).role == RoleName::candidate,
-             "S1 is the only leader of term 1");
+  scene.show(votes(with), "With it");
+  scene.verdict(Finding::safe, with, with.view(S3).role == RoleName::candidate,
+                "S1 is the only leader of term 1");
 }
 
 }  // namespace chapter_4
 
 int demo_safety(Telling& tell) {
   using namespace chapter_4;
-  election_restriction(tell);
-  const Stage figure_8 = figure_8_unchecked(tell);
-  figure_8_checked(tell);
-  persistence(tell);
-  return tell.end(figure_8, "Leader Completeness");
+  return play(tell, "2a",
+              {{"The election restriction", election_restriction},
+               {"Figure 8", figure_8},
+               {"Persistence", persistence}});
 }
 
 }  // namespace raft

@@ -1,138 +1,175 @@
-// Chapter 5's demo: two single-server changes, then joint consensus.
+// Chapter 5's demo: two ways for a membership change to lose committed entries, their cures, and
+// a change that replaces two servers.
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <string>
-#include <vector>
+#include <variant>
 
 #include "cli/console/narrated_run.h"
-#include "cli/console/telling.h"
+#include "cli/console/scene.h"
 #include "rendering/words.h"
-#include "simulation/catalogue.h"
-#include "simulation/stage.h"
 
 namespace raft {
 namespace chapter_5 {
 
-using namespace std::chrono_literals;
+using namespace demo;
 
-constexpr ServerId S4{4}, S5{5}, S6{6};
+// ---- Disjoint majorities
 
-ServerSet voters_at(const Stage& stage, ServerId server) {
-  return stage.view(server).members.voters;
+Stage grow_to_five(const char* disabled_rule) {
+  Stage stage = led_by_s1({.node = *find_node_type("plain-membership", disabled_rule)});
+  stage.caption("We add S4 and S5. S1's messages to S2 and S3 are delayed.");
+  for (const ServerId server : {S2, S3}) stage.hold({.from = S1, .to = server});
+  for (const ServerId server : {S4, S5}) stage.join(server);
+  stage.reconfigure(S1, stage.servers());
+  settle(stage);
+  stage.caption("Ada books seat 7A.");
+  stage.propose(S1, "book 7A Ada");
+  settle(stage);
+  require(stage, stores(stage, S5, "book 7A Ada"), "the new servers receive Ada's booking");
+  stage.caption("S2 asks S3 for its vote.");
+  stage.time_out(S2);
+  round_trip(stage, S2, S3);
+  return stage;
 }
+
+void disjoint_majorities(Scene& scene) {
+  scene.say(
+      "A configuration such as {1 2 3} lists the voters. S1 adds S4 and S5, and Ada books a seat, "
+      "but S2 and S3 receive neither entry. Then S2 times out.");
+  scene.ask("S1, S4 and S5 are a majority. So are S2 and S3. Which one counts?");
+  const Stage without = grow_to_five("joint-consensus");
+  scene.show_logs(without, "With a direct switch",
+                  {S2, LogIndex{3}, "leads without Ada's booking"});
+  scene.verdict(Finding::broken, without, violates(without, "Leader Completeness"),
+                "one majority commits, and the other elects S2 (Leader Completeness)");
+
+  const Stage with = grow_to_five("");
+  require(with, with.view(S1).members.joint(), "S1 uses a joint configuration");
+  scene.show_logs(with, "With joint consensus, written {new | old}",
+                  {S1, with.view(S1).members_since, "needs a majority of each set"});
+  scene.verdict(Finding::safe, with, with.store(S1).values().empty(),
+                "S1 can't commit without S2 or S3, so Ada gets no false ok");
+}
+
+// ---- The 2015 bug
+
+Stage run_competing_changes(const char* disabled_rule) {
+  Stage stage =
+      led_by_s1({.node = *find_node_type("plain-membership", disabled_rule), .servers = 4});
+  stage.caption("We add S5. S1's entry reaches only S5, and S1 crashes.");
+  const ServerSet others{S2, S3, S4};
+  for (const ServerId server : others) stage.hold({.from = S1, .to = server});
+  stage.join(S5);
+  stage.reconfigure(S1, stage.servers());
+  settle(stage);
+  require(stage, stage.view(S5).members.voters.contains(S5), "S5 receives the new configuration");
+  stage.crash(S1);
+  stage.drop();
+  stage.release();
+
+  elect(stage, S2);
+  stage.caption("We ask the new leader, S2, to remove S1.");
+  if (!std::holds_alternative<ChangeBegun>(stage.reconfigure(S2, others))) {
+    stage.caption("S2 rejects the change. We ask again after it has replicated its no-op.");
+    settle(stage);
+    stage.reconfigure(S2, others);
+  }
+  stage.hold({.from = S2, .to = S4});
+  settle(stage);
+  require(stage, stage.view(S2).commit_index == LogIndex{3}, "S2 commits the removal with S3");
+  stage.drop();
+
+  stage.caption("S1 restarts, and asks S4 and S5 for their votes.");
+  stage.restart(S1);
+  stage.time_out(S1);  // for term 2, which S2 has already won
+  stage.drop();
+  stage.time_out(S1);
+  round_trip(stage, S1, S4);
+  round_trip(stage, S1, S5);
+  return stage;
+}
+
+void bug_of_2015(Scene& scene) {
+  scene.say(
+      "S1 starts to add S5 to {1 2 3 4}, reaches only S5, and crashes. The next leader, S2, "
+      "removes S1 and commits that with S3. Then S1 restarts, and asks S4 and S5 for their votes.");
+  scene.ask("Each change adds or removes only one server. Can S1 still win?");
+  const Stage without = run_competing_changes("commit-before-change");
+  scene.show_logs(without, "If a new leader may start a change at once",
+                  {S4, LogIndex{2}, "no entry, so S4 votes for S1"});
+  scene.verdict(Finding::broken, without, violates(without, "Leader Completeness"),
+                "S1 leads without S2's committed entries (Leader Completeness)");
+
+  const Stage with = run_competing_changes("");
+  require(with, with.view(S4).term_and_vote.voted_for != S1, "S4 denies its vote");
+  scene.show_logs(with, "If it must commit its no-op first",
+                  {S4, LogIndex{2}, "so S4 denies its vote"});
+  scene.verdict(Finding::safe, with, with.leader() != S1, "S1 is not elected");
+}
+
+// ---- A whole change
 
 std::string configuration_at(const Stage& stage, ServerId server) {
   return members_text(stage.view(server).members);
 }
 
-void add_a_server(Telling& tell, Stage& stage, NarratedRun& run) {
-  tell.heading("Adding a server");
-  tell.say(
-      "Three servers run chapter 5's code. A configuration is the set of servers that vote, such "
-      "as {S1 S2 S3}. It is stored in the log, and a server uses it as soon as it appends it. "
-      "Times are simulated milliseconds. Lines marked ok are claims that this program has "
-      "checked.");
-  tell.say(
-      "Ada books seat 7A, and then we add S4. A new server receives the log before it becomes a "
-      "voter, so that commits don't have to wait while it catches up.");
-  const ServerId leader = run.await_leader(stage.servers());
+void change_voters(Stage& stage, NarratedRun& run, ServerId leader, ServerSet voters) {
   const std::string name = to_string(leader);
-  run.commit(leader, "book 7A Ada");
-  stage.join(S4);
-  run.start_change(leader, stage.servers());
-  run.event(fmt::format("S4 starts with an empty log. {} sends it the entries.", name));
-  run.await("S4 catches up", [&] { return voters_at(stage, leader).contains(S4); });
-  run.event(
-      fmt::format("S4 has caught up, so {} appends {}.", name, configuration_at(stage, leader)));
-  const bool committed = run.await_configuration(leader, stage.servers());
-  run.event(fmt::format("{} commits it, which takes three of the four voters.", name));
-  tell.claim(committed && stage.store(S4).get("7A") == "Ada",
-             "S4 is a voter and has applied Ada's booking");
-}
-
-void remove_the_leader(Telling& tell, Stage& stage, NarratedRun& run) {
-  const ServerId leader = run.await_leader(stage.servers());
-  const std::string name = to_string(leader);
-  const ServerSet remaining = stage.servers().without(leader);
-  tell.heading("Removing the leader");
-  tell.say(fmt::format(
-      "We ask {} to remove itself. It keeps leading until the change is committed, but no "
-      "longer counts its own log toward a majority.",
-      name));
-  run.start_change(leader, remaining);
-  run.event(fmt::format("{} appends {}.", name, configuration_at(stage, leader)));
-  const bool committed = run.await_configuration(leader, remaining);
-  const bool stepped_down = run.await(
-      name + " steps down", [&] { return stage.view(leader).role == RoleName::follower; });
-  run.event(fmt::format("{} commits it and steps down. We shut {} down.", name, name));
-  stage.crash(leader);
-  const std::string result = run.commit(run.await_leader(remaining), "book 7A Bob");
-  tell.claim(committed && stepped_down, fmt::format("{} is no longer a voter or the leader", name));
-  tell.claim(result == "taken", "Ada's booking survived, so Bob can't have 7A");
-  tell.say(
-      "Why shut it down? A removed server would still respond to RequestVote, though candidates "
-      "that know of its removal don't count its vote. And a server that misses its own removal "
-      "keeps starting elections. The others ignore it while they have a leader, but its higher "
-      "terms can interrupt their next election.");
-}
-
-void replace_two_servers(Telling& tell, Stage& stage, NarratedRun& run) {
-  const ServerId leader = run.await_leader(stage.servers());
-  const std::string name = to_string(leader);
-  const ServerSet leaving = voters_at(stage, leader).without(leader);
-  const ServerSet voters{leader, S5, S6};
-  tell.heading("Joint consensus");
-  tell.say(
-      "Now S5 and S6 replace both followers in one change. The old and new majorities need not "
-      "overlap, so the cluster passes through a joint configuration, written {new voters | old "
-      "voters}. It requires a majority of each set.");
-  stage.join(S5);
-  stage.join(S6);
   run.start_change(leader, voters);
-  run.event(fmt::format("S5 and S6 start with empty logs. {} sends them the entries.", name));
+  run.event(fmt::format("S4 and S5 start with empty logs. {} accepts the change.", name));
   const auto is_joint = [&] { return stage.view(leader).members.joint(); };
-  const bool joint = run.await("S5 and S6 catch up", is_joint);
+  run.await("the leader appends a joint configuration", is_joint);
+  require(stage, stores(stage, S4, "book 7A Ada") && stores(stage, S5, "book 7A Ada"),
+          "the new servers catch up before they become voters");
   run.event(
       fmt::format("Both have caught up. {} appends {}.", name, configuration_at(stage, leader)));
-  run.await("the joint configuration is committed", [&] { return !is_joint(); });
+  const LogIndex joint_index = stage.view(leader).members_since;
+  run.await("the leader appends the new configuration", [&] { return !is_joint(); });
+  require(stage, stage.view(leader).commit_index >= joint_index,
+          "the joint configuration is committed first");
   run.event(fmt::format("{} commits it and appends {}.", name, configuration_at(stage, leader)));
-  const bool committed = run.await_configuration(leader, voters);
-  run.event(fmt::format("{} commits that too. We shut down {} and {}.", name,
-                        to_string(*leaving.begin()), to_string(*++leaving.begin())));
-  for (const ServerId server : leaving) stage.crash(server);
-  run.commit(leader, "book 7B Bob");
-  run.run_for(100ms);
+  run.await_configuration(leader, voters);
+  run.await(name + " steps down", [&] { return stage.view(leader).role == RoleName::follower; });
+  run.event(name + " commits that too. It is no longer a voter, so it steps down.");
+}
 
-  std::vector<std::vector<std::string>> rows = {
-      {"", "role", "configuration", "seat 7A", "seat 7B"}};
+void replace_two_servers(Scene& scene) {
+  scene.say(
+      "With both rules in place, we replace two of three servers in one change, including the "
+      "leader. Times are simulated milliseconds.");
+  scene.ask("Does Ada's booking outlive most of the servers that stored it?");
+  Stage stage({.node = *find_node_type("plain-membership"), .seed = scene.seed(4)});
+  NarratedRun run(scene, stage);
+  const ServerId leader = run.await_leader(stage.servers());
+  run.commit(leader, "book 7A Ada");
+  const ServerSet voters{*stage.servers().without(leader).begin(), S4, S5};
+  for (const ServerId server : {S4, S5}) stage.join(server);
+  change_voters(stage, run, leader, voters);
+  run.event("We shut down the two removed servers.");
+  for (const ServerId server : stage.servers() - voters) stage.crash(server);
+  const std::string result = run.commit(run.await_leader(voters), "book 7A Bob");
+
+  Table table{"", "role", "configuration", "seat 7A"};
   for (const ServerId server : voters) {
-    rows.push_back({to_string(server), role_or_crashed(stage, server),
-                    configuration_at(stage, server), stage.store(server).get("7A"),
-                    stage.store(server).get("7B")});
+    require(stage, stage.store(server).get("7A") == "Ada", "every voter has Ada's booking");
+    table.add({to_string(server), role_or_crashed(stage, server), configuration_at(stage, server),
+               stage.store(server).get("7A")});
   }
-  tell.table(rows);
-  tell.claim(joint && committed, "the change went through a joint configuration");
-  tell.claim(std::all_of(voters.begin(), voters.end(),
-                         [&](ServerId server) { return stage.store(server).get("7A") == "Ada"; }),
-             "every voter has Ada's booking, which was made before S4 to S6 existed");
+  table.mark_row("booked before this server existed");
+  scene.show(table);
+  scene.verdict(Finding::safe, stage, result == "taken", "Ada keeps 7A, and Bob can't have it");
 }
 
 }  // namespace chapter_5
 
 int demo_membership(Telling& tell) {
   using namespace chapter_5;
-  Stage stage({.node = *find_node_type("plain-membership"),
-               .title = "Chapter 5: membership changes",
-               .servers = 3,
-               .seed = tell.seed(4)});
-  tell.about(stage);
-  NarratedRun run(tell, stage);
-  add_a_server(tell, stage, run);
-  remove_the_leader(tell, stage, run);
-  replace_two_servers(tell, stage, run);
-  return tell.end(stage);
+  return play(tell, "3a",
+              {{"Disjoint majorities", disjoint_majorities},
+               {"The 2015 bug", bug_of_2015},
+               {"Replacing two servers", replace_two_servers}});
 }
 
 }  // namespace raft

@@ -4,26 +4,38 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <string>
 #include <vector>
 
 #include "cli/console/narrated_run.h"
-#include "cli/console/telling.h"
+#include "cli/console/scene.h"
 #include "linearizability/linearizability.h"
-#include "simulation/catalogue.h"
-#include "simulation/stage.h"
 
 namespace raft {
 namespace chapter_6 {
 
+using namespace demo;
 using namespace std::chrono_literals;
 
-constexpr ServerId S6{6};
+// ---- A partition
 
-void isolate_the_leader(Stage& stage, NarratedRun& run) {
+// No other client is running yet, so the bookings are easy to find in the replay's logs.
+void isolate_the_leader(Scene& scene, Stage& stage) {
+  scene.say(
+      "Five simulated servers, S1 to S5, use Raft to keep copies of a theater's bookings. They "
+      "elect a leader for a numbered term. The leader appends each command to a log, and commits "
+      "it once a majority has stored it. Every server then applies it. \"book 7A Ada\" gives seat "
+      "7A to Ada if it's free.");
+  scene.ask("Bob books at a leader that is cut off. Does he get his seat?");
+  stage.caption("Five servers use Raft to keep copies of a theater's bookings.");
+  NarratedRun run(scene, stage);
   const ServerId old_leader = run.await_leader(stage.servers());
+  run.commit(old_leader, "book 7A Ada");
+  run.run_for(200ms);
+
   const std::string name = to_string(old_leader);
   const ServerSet others = stage.servers().without(old_leader);
   run.event(fmt::format("A network failure (a partition) isolates {}.", name));
@@ -33,34 +45,44 @@ void isolate_the_leader(Stage& stage, NarratedRun& run) {
   const ServerId leader = run.await_leader(others);
   run.commit(leader, "book 7A Kim");
   run.run_for(300ms);
-  run.event("The partition heals.");
+  require(stage, stores(stage, old_leader, "book 7B Bob"), name + " keeps Bob's entry for now");
+  const Stage partitioned = stage;
+
+  run.event(fmt::format("The partition heals. Bob's entry is still at index {} on {}.",
+                        bobs_index.value, name));
   stage.heal();
   const LogIndex committed = stage.view(leader).commit_index;
   run.await(name + " deletes Bob's entry", [&] {
-    const View view = stage.view(old_leader);
-    return view.leader == leader && view.commit_index >= committed &&
-           view.log->contains(bobs_index) &&
-           (*view.log)[bobs_index].command.bytes() != "book 7B Bob";
+    return stage.view(old_leader).leader == leader && stage.applied(old_leader) >= committed &&
+           !stores(stage, old_leader, "book 7B Bob");
   });
   run.event(fmt::format("{} now follows {}, and has deleted Bob's uncommitted entry.", name,
                         to_string(leader)));
+
+  scene.say(
+      "An entry is written [term:command], and each leader starts with an empty one, a no-op. "
+      "\"commit\" is the last index that a server knows to be committed.");
+  scene.show_logs(partitioned, "The logs just before the partition healed",
+                  {old_leader, bobs_index, "on one server only, so never committed"});
+  const KeyValueStore& store = stage.store(old_leader);
+  scene.verdict(Finding::safe, stage, store.get("7A") == "Ada" && !store.values().contains("7B"),
+                "Ada's committed booking survives, and Bob's is never applied");
 }
 
-void crash_a_follower(Stage& stage, NarratedRun& run, ServerId follower) {
-  const std::string name = to_string(follower);
-  const auto commit_index = [&] {
-    return stage.view(run.await_leader(stage.servers())).commit_index;
-  };
-  run.run_for(200ms);
-  const LogIndex before = commit_index();
-  run.event(fmt::format("{} crashes.", name));
-  stage.crash(follower);
+// ---- Faults under load
+
+void crash_the_leader(Stage& stage, NarratedRun& run, ServerId leader) {
+  const std::string name = to_string(leader);
+  const LogIndex before = stage.view(leader).commit_index;
+  run.event(name + " crashes. It was the leader.");
+  stage.crash(leader);
+  const ServerId successor = run.await_leader(stage.servers());
   run.run_for(400ms);
-  const LogIndex committed = commit_index();
+  const LogIndex committed = stage.view(successor).commit_index;
   run.event(fmt::format("{} restarts. The other four have committed {} entries without it.", name,
                         committed.value - before.value));
-  stage.restart(follower);
-  run.await(name + " catches up", [&] { return stage.applied(follower) >= committed; });
+  stage.restart(leader);
+  run.await(name + " catches up", [&] { return stage.applied(leader) >= committed; });
   run.event(fmt::format("{} has caught up.", name));
 }
 
@@ -81,7 +103,7 @@ std::int64_t measure_latency(const Stage& stage, NarratedRun& run, VirtualTime t
 void replace_a_slow_follower(Stage& stage, NarratedRun& run, ServerId follower) {
   const std::string name = to_string(follower);
   const std::int64_t before = measure_latency(stage, run, 400ms);
-  run.event(name + "'s disk slows down to 40 ms per sync. Commits don't wait for it.");
+  run.event(name + "'s disk slows down to 40 ms per sync.");
   stage.set_disk(follower, {.sync_min = 40ms, .sync_max = 40ms}, "slow");
   const std::int64_t after = measure_latency(stage, run, 400ms);
   run.event(fmt::format("The mean response time was {} ms, and is now {} ms.", before, after));
@@ -94,7 +116,7 @@ void replace_a_slow_follower(Stage& stage, NarratedRun& run, ServerId follower) 
   stage.crash(follower);
 }
 
-// The longest time between two successful responses to the background clients.
+// The longest time between two successful responses to the clients.
 VirtualTime longest_outage(const Stage& stage) {
   std::vector<VirtualTime> responses;
   for (const Operation& operation : stage.history()) {
@@ -108,32 +130,50 @@ VirtualTime longest_outage(const Stage& stage) {
   return longest;
 }
 
-void show_result(Telling& tell, const Stage& stage, ServerId leader) {
-  const ServerSet voters = stage.view(leader).members.voters;
-  std::vector<std::vector<std::string>> rows = {
-      {"", "role", "term", "entries applied", "seat 7A", "seat 7B"}};
-  bool equal = true;
-  for (const ServerId server : voters) {
+Table final_state(const Stage& stage, ServerId leader) {
+  Table table{"", "role", "term", "entries applied", "seat 7A", "seat 7B"};
+  for (const ServerId server : stage.view(leader).members.voters) {
+    const KeyValueStore& store = stage.store(server);
+    require(stage, store == stage.store(leader), "all five servers have the same state");
     const auto owner = [&](const char* seat) {
-      return stage.store(server).values().contains(seat) ? stage.store(server).get(seat) : "free";
+      return store.values().contains(seat) ? store.get(seat) : "free";
     };
-    rows.push_back({to_string(server), role_or_crashed(stage, server),
-                    to_string(stage.view(server).term_and_vote.current_term),
-                    to_string(stage.applied(server)), owner("7A"), owner("7B")});
-    equal = equal && stage.store(server) == stage.store(leader);
+    table.add({to_string(server), role_or_crashed(stage, server),
+               to_string(stage.view(server).term_and_vote.current_term),
+               to_string(stage.applied(server)), owner("7A"), owner("7B")});
+    if (server == S6) table.mark_row("the new server");
   }
-  tell.table(rows);
+  return table;
+}
 
+void faults_under_load(Scene& scene, Stage& stage) {
+  scene.say(
+      "Now three clients keep reading and writing other data, while we crash the leader, slow down "
+      "a disk and replace a server. The network loses 1% of messages and duplicates 1%.");
+  scene.ask("Does any client get a wrong response?");
+  NarratedRun run(scene, stage);
+  run.run_for(100ms);
+  run.event("Three clients start to read and write.");
+  stage.add_clients(3, {});
+  run.run_for(200ms);
+  const ServerId old_leader = run.await_leader(stage.servers());
+  crash_the_leader(stage, run, old_leader);
+  const ServerSet followers = stage.servers().without(run.await_leader(stage.servers()));
+  replace_a_slow_follower(stage, run, *followers.without(old_leader).begin());
+  stage.stop_clients();
+  run.run_for(500ms);
+
+  const Table table = final_state(stage, run.await_leader(stage.servers()));
   const Linearizability history = check_linearizability(stage.history());
-  tell.say(fmt::format(
-      "The background clients made {} requests, and {} timed out with an unknown outcome. The "
-      "longest outage lasted {} ms. This program then checked:",
-      history.operations, history.unknown_outcomes, longest_outage(stage) / 1ms));
-  tell.claim(equal && voters.contains(S6), "all five servers have the same state");
-  tell.claim(stage.store(leader).get("7A") == "Ada" && !stage.store(leader).values().contains("7B"),
-             "Ada's committed booking survived, and Bob's was never applied");
-  tell.claim(history.verdict == Verdict::linearizable,
-             "a single server could have given the same responses (linearizability)");
+  require(stage, history.unknown_outcomes < history.operations, "the clients get responses");
+  scene.say(
+      fmt::format("The clients made {} requests, and {} timed out with an unknown outcome. The "
+                  "longest outage lasted {} ms.",
+                  history.operations, history.unknown_outcomes, longest_outage(stage) / 1ms));
+  scene.show(table);
+  scene.verdict(Finding::safe, stage, history.verdict == Verdict::linearizable,
+                "all five servers have the same state, and a single server could have given the "
+                "same responses (linearizability)");
 }
 
 }  // namespace chapter_6
@@ -147,33 +187,9 @@ int demo_cluster(Telling& tell) {
        .seed = tell.seed(11),
        .network = {{.delay_min = 3ms, .delay_max = 9ms, .loss = 10'000, .duplication = 10'000}},
        .disk = {.sync_min = 100us, .sync_max = 900us}});
-  tell.about(stage);
-  tell.heading("The whole cluster");
-  tell.say(
-      "Five simulated servers, S1 to S5, use Raft to keep copies of a theater's bookings. They "
-      "elect a leader for a numbered term. The leader appends each command to a log, and commits "
-      "it once a majority has stored it. Every server then applies it. \"book 7A Ada\" gives seat "
-      "7A to Ada if it's free, and returns ok or taken.");
-  tell.say(
-      "Ada, Bob and Kim try to book seats, while three background clients read and write other "
-      "data. The network loses 1% of messages and duplicates 1%. Times are simulated "
-      "milliseconds.");
-  NarratedRun run(tell, stage);
-  const ServerId first_leader = run.await_leader(stage.servers());
-  stage.add_clients(3, {});
-  run.commit(first_leader, "book 7A Ada");
-  run.run_for(200ms);
-  isolate_the_leader(stage, run);
-
-  const ServerSet followers = stage.servers().without(run.await_leader(stage.servers()));
-  auto follower = followers.without(first_leader).begin();
-  crash_a_follower(stage, run, *follower);
-  replace_a_slow_follower(stage, run, *++follower);
-
-  stage.stop_clients();
-  run.run_for(1s);
-  show_result(tell, stage, run.await_leader(stage.servers()));
-  return tell.end(stage);
+  return play(tell, "2a",
+              {{"A leader is cut off", [&](Scene& scene) { isolate_the_leader(scene, stage); }},
+               {"Faults under load", [&](Scene& scene) { faults_under_load(scene, stage); }}});
 }
 
 }  // namespace raft

@@ -3,71 +3,101 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
-#include "cli/console/telling.h"
+#include "cli/console/scene.h"
 #include "core/random.h"
 #include "plain_host/database.h"
-#include "simulation/catalogue.h"
-#include "simulation/stage.h"
 #include "storage/simulated_disk.h"
+#include "text/lines.h"
 
 namespace raft {
 namespace chapter_7 {
 
+using namespace demo;
 using namespace std::chrono_literals;
 using plain_host::data_file_of;
 using plain_host::disk_of;
 using std::to_string;
 
-constexpr ServerId S1{1}, S2{2};
-constexpr DiskModel tearing_disk{.sync_min = 4ms, .sync_max = 6ms, .tears = true};
+std::string booking(std::size_t seat) { return fmt::format("book {:04} Ada", seat); }
 
-Stage led_by_s1(const StageSetup& setup) {
-  Stage stage(setup);
-  stage.time_out(S1);
-  stage.run_for(100ms);
-  return stage;
+void book(Stage& stage, std::size_t seat) {
+  const LogIndex before = stage.applied(S1);
+  stage.propose(S1, booking(seat));
+  settle(stage);
+  require(stage, stage.applied(S1) > before, "S1 commits each booking");
 }
 
-std::string booking(std::size_t seat) { return fmt::format("book {:04} Ada", seat); }
+std::string file_of(const Stage& stage, ServerId server) {
+  plain_host::DatabaseDisk disk = disk_of(stage.driver(server));
+  return disk.read(data_file_of(server)).value_or("");
+}
+
+// Shortens a long record, and puts a question mark for each byte that can't be printed.
+std::string printable(std::string_view record) {
+  constexpr std::size_t width = 52;
+  std::string text(record);
+  if (text.size() > width)
+    text = text.substr(0, width / 2) + "..." + text.substr(text.size() - width / 2);
+  for (char& byte : text) {
+    if (byte < ' ' || byte > '~') byte = '?';
+  }
+  return text;
+}
+
+// A few lines of a file, up to the one with the note. Lines are numbered from 1.
+Table records_up_to(std::string_view file, std::size_t last, std::string_view note) {
+  const std::vector<std::string_view> lines = lines_of(file);
+  Table table{"line", "checksum and payload"};
+  for (std::size_t line = last > 2 ? last - 2 : 1; line <= std::min(last, lines.size()); ++line) {
+    table.add({to_string(line), printable(lines[line - 1])});
+  }
+  table.mark_row(note);
+  return table;
+}
 
 // ---- The cost of a save
 
 // Element n is the number of bytes that the leader wrote for the first n bookings.
-std::vector<std::uint64_t> bytes_written(const char* node) {
-  Stage stage = led_by_s1({.node = *find_node_type(node), .record = false});
+std::vector<std::uint64_t> book_1000_seats(Stage& stage) {
   const std::uint64_t before = disk_of(stage.driver(S1)).bytes_written();
   std::vector<std::uint64_t> totals = {0};
   for (std::size_t seat = 1; seat <= 1000; ++seat) {
-    stage.propose(S1, booking(seat));
-    stage.deliver_all();
+    book(stage, seat);
     totals.push_back(disk_of(stage.driver(S1)).bytes_written() - before);
   }
   return totals;
 }
 
-void cost_of_a_save(Telling& tell) {
-  tell.heading("The cost of rewriting the file");
-  tell.say(
+void cost_of_a_save(Scene& scene) {
+  scene.say(
       "Chapter 6's server rewrites its whole state file for each new entry. Chapter 7's appends "
-      "one record to a write-ahead log (WAL). We make 1,000 bookings, one at a time, and count the "
-      "bytes that the leader writes. Lines marked ok are claims that this program has checked.");
-  const std::vector<std::uint64_t> file = bytes_written("plain-cluster");
-  const std::vector<std::uint64_t> wal = bytes_written("plain-storage");
-  std::vector<std::vector<std::string>> rows = {
-      {"bytes written for", "chapter 6 (rewrite)", "chapter 7 (WAL)"}};
+      "one record to a write-ahead log (WAL). We make 1,000 bookings, one at a time.");
+  scene.ask("How many bytes does the leader write for the last one?");
+  Stage rewriting = led_by_s1({.node = *find_node_type("plain-cluster")});
+  Stage appending = led_by_s1({.node = *find_node_type("plain-storage")});
+  const auto file = book_1000_seats(rewriting), wal = book_1000_seats(appending);
+  Table table{"bytes written for", "chapter 6 (rewrite)", "chapter 7 (WAL)"};
   for (const std::size_t n : {1u, 10u, 100u, 1000u}) {
-    rows.push_back({"booking " + to_string(n), to_string(file[n] - file[n - 1]),
-                    to_string(wal[n] - wal[n - 1])});
+    table.add({"booking " + to_string(n), to_string(file[n] - file[n - 1]),
+               to_string(wal[n] - wal[n - 1])});
   }
-  rows.push_back({"all bookings", to_string(file.back()), to_string(wal.back())});
-  tell.table(rows);
-  tell.claim(wal.back() * 100 < file.back(), "the WAL needs less than 1% of the bytes");
+  table.add({"all bookings", to_string(file.back()), to_string(wal.back())});
+  table.mark_cell(1, "grows with the square of the log's length");
+  scene.show(table);
+  scene.verdict(Finding::costly, rewriting, file[1000] > 3 * file[500],
+                "each rewrite saves all the earlier bookings again");
+  scene.verdict(Finding::better, appending, wal.back() > 0 && wal.back() * 100 < file.back(),
+                "the WAL saves the bookings with less than 1% of the bytes");
 }
 
 // ---- Five ways to replace a file
@@ -109,17 +139,17 @@ std::string after_power_failure(const std::string& old_state,
   return disk.read("state", 0, disk.size("state").value_or(0)).value_or("");
 }
 
-void replace_a_file(Telling& tell) {
-  tell.heading("Replacing a file atomically");
-  tell.say(
-      "Could a cheaper rewrite do? Until a sync, a power failure may keep or lose each 512-byte "
-      "sector and each file name. We try five ways to replace a three-sector file, and cut the "
-      "power before, between and after the operations, 200 times at each point. A save is lost if "
-      "it completed but the old file came back, and corrupt if the file is neither version.");
+void replace_a_file(Scene& scene) {
+  scene.say(
+      "Until a sync, a power failure may keep or lose each 512-byte sector and each file name. We "
+      "try five ways to replace a three-sector file, and cut the power before, between and after "
+      "the operations, 200 times at each point. A save is lost if it completed but the old file "
+      "came back, and corrupt if the file is neither version.");
+  scene.ask("Is it enough to write a new file, sync it and rename it?");
   const std::string old_state(3 * storage::sector_size, 'o');
   const std::string new_state(3 * storage::sector_size, 'n');
-  Random random(tell.seed(7));
-  std::string table = fmt::format("{:<38}{:>6}{:>9}\n", "method", "lost", "corrupt");
+  Random random(scene.seed(7));
+  Table table{"method", "lost", "corrupt"};
   std::vector<bool> safe;
   for (const auto& [name, operations] : methods_to_save(new_state)) {
     int lost = 0, corrupt = 0;
@@ -131,43 +161,15 @@ void replace_a_file(Telling& tell) {
         corrupt += found != old_state && found != new_state;
       }
     }
-    table += fmt::format("{:<38}{:>6}{:>9}\n", name, lost, corrupt);
+    table.add({name, to_string(lost), to_string(corrupt)});
+    if (lost > 0 && corrupt == 0) table.mark_row("the rename is undone");
     safe.push_back(lost + corrupt == 0);
   }
-  tell.picture(table);
-  tell.claim(safe == std::vector{false, false, false, false, true},
-             "only the last method, which is chapter 6's replace_file, is safe");
-}
-
-// ---- Group commit
-
-void group_commit(Telling& tell) {
-  tell.heading("Group commit");
-  tell.say(
-      "A sync takes about 5 ms on this disk. The requests that arrive during one sync share the "
-      "next record and the next sync. Clients write to chapter 7's cluster for one simulated "
-      "second, and we count on the leader:");
-  std::vector<std::vector<std::string>> rows = {
-      {"clients", "entries", "syncs", "entries per sync"}};
-  double entries_per_sync = 0;
-  for (const unsigned clients : {1u, 10u, 50u}) {
-    Stage stage = led_by_s1({.node = *find_node_type("plain-storage"),
-                             .seed = tell.seed(7),
-                             .disk = tearing_disk,
-                             .record = false});
-    const std::uint64_t syncs_before = disk_of(stage.driver(S1)).syncs();
-    stage.add_clients(clients, {.reads = 0});
-    stage.run_for(1s);
-    stage.stop_clients();
-    stage.run_for(200ms);
-    const std::uint64_t entries = stage.applied(S1).value - 1;  // without the no-op
-    const std::uint64_t syncs = disk_of(stage.driver(S1)).syncs() - syncs_before;
-    entries_per_sync = static_cast<double>(entries) / static_cast<double>(syncs);
-    rows.push_back({to_string(clients), to_string(entries), to_string(syncs),
-                    fmt::format("{:.1f}", entries_per_sync)});
-  }
-  tell.table(rows);
-  tell.claim(entries_per_sync > 2, "with 50 clients, several entries share each sync");
+  scene.show(table);
+  scene.verdict(Finding::broken, Trace{}, std::count(safe.begin(), safe.end() - 1, true) == 0,
+                "the first four methods lose or corrupt the file");
+  scene.verdict(Finding::safe, Trace{}, safe.back(),
+                "the last, which is chapter 6's replace_file, never does");
 }
 
 // ---- Power failures
@@ -175,101 +177,121 @@ void group_commit(Telling& tell) {
 struct Outcome {
   std::size_t torn_files = 0;
   std::size_t confirmed = 0;
-  std::size_t recovered = 0;  // of the confirmed bookings
+  std::size_t recovered = 0;      // of the confirmed bookings
+  std::string torn_file = {};     // one example
+  std::optional<Stage> run = {};  // the first that lost a booking, or else the example's
 };
 
-bool has_torn_file(const Stage& stage, ServerId server) {
-  plain_host::DatabaseDisk disk = disk_of(stage.driver(server));
-  const std::string file = disk.read(data_file_of(server)).value_or("");
-  return !file.ends_with('\n') || file.contains('\0');
-}
-
-void cut_the_power(const NodeType* node, Random& random, Outcome& outcome) {
+Stage book_until_the_power_fails(const NodeType* node, Random& random) {
   Stage stage = led_by_s1({.node = node,
                            .seed = random.between(1, 1'000'000),
-                           .disk = tearing_disk,
-                           .record = false,
+                           .disk = {.sync_min = 4ms, .sync_max = 6ms, .tears = true},
                            .check_invariants = false});  // they would end a run that loses data
   for (auto seat = random.between(40, 80); seat > 0; --seat) {
     stage.propose_now(S1, booking(seat));
-    stage.run_for(1ms);
+    pass_time(stage, 1ms);
   }
-  const KeyValueStore confirmed = stage.store(S1);
+  stage.caption("All three servers lose power, and restart.");
   for (const ServerId server : stage.servers()) stage.crash(server);
-  for (const ServerId server : stage.servers()) {
-    outcome.torn_files += has_torn_file(stage, server);
-    stage.restart(server);
-  }
-  const auto has_recovered = [](const Stage& now) {
-    const auto leader = now.leader();
-    return leader && now.applied(*leader) == now.view(*leader).log->last_index();
-  };
-  outcome.confirmed += confirmed.values().size();
-  if (!stage.run_until(has_recovered, 5s)) return;
-  for (const auto& [seat, owner] : confirmed.values()) {
-    outcome.recovered += stage.store(*stage.leader()).get(seat) == owner;
-  }
+  return stage;
 }
 
-void power_failures(Telling& tell) {
-  tell.heading("Power failures and torn writes");
-  tell.say(
+void recover(Stage stage, Outcome& outcome) {
+  const KeyValueStore confirmed = stage.store(S1);
+  const bool had_example = !outcome.torn_file.empty();
+  const bool had_loss = outcome.recovered < outcome.confirmed;
+  for (const ServerId server : stage.servers()) {
+    const std::string file = file_of(stage, server);
+    const bool cut_short = !file.ends_with('\n'), has_zeros = file.contains('\0');
+    outcome.torn_files += cut_short || has_zeros;
+    if (cut_short && !has_zeros && !had_example) outcome.torn_file = file;
+    stage.restart(server);
+    require(stage, stage.running(server) || !stage.setup().node->without.empty(),
+            "every server restarts after a power failure");
+  }
+  const auto has_recovered = [&] {
+    const auto leader = stage.leader();
+    return leader && stage.applied(*leader) == stage.view(*leader).log->last_index();
+  };
+  outcome.confirmed += confirmed.values().size();
+  if (advance_until(stage, has_recovered, 5s)) {
+    for (const auto& [seat, owner] : confirmed.values()) {
+      outcome.recovered += stage.store(*stage.leader()).get(seat) == owner;
+    }
+  }
+  const bool has_loss = outcome.recovered < outcome.confirmed;
+  if (!had_loss && (has_loss || !had_example)) outcome.run.emplace(std::move(stage));
+}
+
+void power_failures(Scene& scene) {
+  scene.say(
       "A booking arrives every millisecond, until all three servers lose power at a random moment. "
       "A file is torn if only part of a record reached the disk. We restart the servers, and ask "
-      "the new leader, if there is one, for the confirmed bookings. Each row adds up 100 runs:");
-  std::vector<std::vector<std::string>> rows = {{"", "torn files", "confirmed", "recovered"}};
+      "the new leader for the confirmed bookings.");
+  scene.ask("Does a torn file mean a lost booking?");
+  Table table{"", "torn files", "confirmed", "recovered"};
   const auto measure = [&](const char* label, const char* disabled_rule) {
-    Random random(tell.seed(7));
+    Random random(scene.seed(7));
     Outcome outcome;
     const NodeType* node = *find_node_type("plain-storage", disabled_rule);
-    for (int run = 0; run < 100; ++run) cut_the_power(node, random, outcome);
-    rows.push_back({label, to_string(outcome.torn_files), to_string(outcome.confirmed),
-                    to_string(outcome.recovered)});
+    for (int run = 0; run < 20; ++run) recover(book_until_the_power_fails(node, random), outcome);
+    table.add({label, to_string(outcome.torn_files), to_string(outcome.confirmed),
+               to_string(outcome.recovered)});
+    if (outcome.recovered < outcome.confirmed) table.mark_row("bookings are lost");
     return outcome;
   };
   const Outcome unsynced = measure("append, no sync", "sync-record");
   const Outcome synced = measure("append and sync", "");
-  tell.table(rows);
-  tell.claim(unsynced.recovered < unsynced.confirmed, "without the sync, bookings are lost");
-  tell.claim(synced.torn_files > 0 && synced.recovered == synced.confirmed,
-             "with it, some files are torn, but every confirmed booking survives");
+  if (const std::string& file = synced.torn_file; !file.empty()) {
+    scene.show(records_up_to(file, lines_of(file).size(), "torn here"), "The end of one file");
+  }
+  scene.show(table, "The totals of 20 runs");
+  scene.verdict(Finding::broken, *unsynced.run, unsynced.recovered < unsynced.confirmed,
+                "without the sync, confirmed bookings are lost");
+  scene.verdict(Finding::safe, *synced.run,
+                synced.confirmed > 0 && synced.recovered == synced.confirmed,
+                "with the sync, every confirmed booking survives");
 }
 
 // ---- Corruption
 
-int corruption(Telling& tell) {
-  Stage stage = led_by_s1({.node = *find_node_type("plain-storage"),
-                           .title = "Chapter 7: storage",
-                           .seed = tell.seed(7)});
-  tell.about(stage);
-  tell.heading("Detecting corruption");
-  tell.say(
-      "Every record has a checksum. After 40 bookings, we stop S2, flip one bit in its file, and "
-      "start it again. It reports:");
-  for (std::size_t seat = 1; seat <= 40; ++seat) {
-    stage.propose(S1, booking(seat));
-    stage.deliver_all();
-  }
+Stage restart_with_a_flipped_bit(Scene& scene) {
+  Stage stage = led_by_s1({.node = *find_node_type("plain-storage"), .seed = scene.seed(7)});
+  for (std::size_t seat = 1; seat <= 40; ++seat) book(stage, seat);
+  stage.caption("We stop S2, flip one bit in its file, and start it again.");
   stage.crash(S2);
-  stage.rot_disk(S2);
+  const std::string intact = file_of(stage, S2);
+  require(stage, stage.rot_disk(S2), "S2 has synced its file");
+  const std::string corrupt = file_of(stage, S2);
+  const auto flipped = std::ranges::mismatch(intact, corrupt).in1;
+  const auto line = static_cast<std::size_t>(std::count(intact.begin(), flipped, '\n')) + 1;
+  scene.show(records_up_to(corrupt, line, "one bad bit"), "S2's file");
   stage.restart(S2);
-  tell.picture(stage.why_stopped(S2));
-  stage.propose(S1, booking(41));
-  stage.deliver_all();
-  tell.claim(!stage.running(S2), "S2 refuses to start, instead of forgetting synced entries");
-  tell.claim(stage.store(S1).values().size() == 41, "S1 and S3 commit another booking without it");
-  return tell.end(stage);
+  return stage;
+}
+
+void corruption(Scene& scene) {
+  scene.say(
+      "Every record has a checksum. After 40 bookings, we stop S2, flip one bit in its file, and "
+      "start it again.");
+  scene.ask("Should S2 discard the bad record, as it would a torn one?");
+  Stage stage = restart_with_a_flipped_bit(scene);
+  require(stage, !stage.running(S2), "S2 refuses to start");
+  scene.say("S2 reports: " + stage.why_stopped(S2));
+  book(stage, 41);
+  scene.verdict(Finding::safe, stage, stage.store(S1).values().size() == 41,
+                "S2 stops instead of forgetting synced entries, and the others go on");
 }
 
 }  // namespace chapter_7
 
 int demo_storage(Telling& tell) {
   using namespace chapter_7;
-  cost_of_a_save(tell);
-  replace_a_file(tell);
-  group_commit(tell);
-  power_failures(tell);
-  return corruption(tell);
+  return play(tell, "4a",
+              {{"The cost of rewriting the file", cost_of_a_save},
+               {"Replacing a file atomically", replace_a_file},
+               {"Torn writes", power_failures},
+               {"Corruption", corruption}});
 }
 
 }  // namespace raft

@@ -4,30 +4,25 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
-#include "cli/console/telling.h"
-#include "simulation/catalogue.h"
-#include "simulation/stage.h"
+#include "cli/console/scene.h"
 
 namespace raft {
 namespace chapter_10 {
 
+using namespace demo;
 using namespace std::chrono_literals;
 
-constexpr ServerId S1{1}, S2{2}, S3{3};
-
 // S1 leads, and four clients read and write.
-Stage busy_cluster(const char* node, std::uint64_t seed, bool record = false) {
-  Stage stage({.node = *find_node_type(node),
-               .title = "Chapter 10: availability",
-               .seed = seed,
-               .record = record});
-  stage.time_out(S1);
-  stage.deliver_all();
+Stage busy_cluster(const char* node, std::uint64_t seed) {
+  Stage stage = led_by_s1({.node = *find_node_type(node), .seed = seed});
   stage.add_clients(4, {});
   return stage;
 }
@@ -51,113 +46,121 @@ Service measure(const Stage& stage) {
   return service;
 }
 
-void compare(Telling& tell, const char* first_label, const Service& first, const char* second_label,
-             const Service& second) {
-  const auto row = [](const char* label, const Service& service) {
-    return std::vector<std::string>{label, std::to_string(service.leaders),
-                                    std::to_string(service.responses),
-                                    fmt::format("{} ms", service.longest_gap / 1ms)};
-  };
-  tell.table({{"", "leaders", "responses", "longest gap"},
-              row(first_label, first),
-              row(second_label, second)});
+Table::Row service_row(const char* label, const Stage& stage) {
+  const Service service = measure(stage);
+  return {label, std::to_string(service.leaders), std::to_string(service.responses),
+          fmt::format("{} ms", service.longest_gap / 1ms)};
+}
+
+Table comparison(Table::Row before, std::string_view note, Table::Row after) {
+  Table table{"", "leaders", "responses", "longest gap"};
+  table.add_row(std::move(before));
+  table.mark_row(note);
+  table.add_row(std::move(after));
+  return table;
 }
 
 // ---- Pre-vote
 
 Stage run_loose_cable(Stage stage) {
+  stage.caption("A loose cable disconnects S3 for 700 ms of every second.");
   for (int second = 0; second < 10; ++second) {
     stage.partition({ServerSet{S1, S2}, ServerSet{S3}});
-    stage.run_for(700ms);
+    pass_time(stage, 700ms);
     stage.heal();
-    stage.run_for(300ms);
+    pass_time(stage, 300ms);
   }
   return stage;
 }
 
-Stage pre_vote(Telling& tell) {
-  tell.heading("Pre-vote");
-  tell.say(
-      "Four clients read and write for ten simulated seconds. Each table counts the leaders and "
-      "the successful responses, and shows the longest gap without such a response. Lines marked "
-      "ok are claims that this program has checked.");
-  tell.say(
-      "A loose cable disconnects S3, a follower, for 700 ms of every second. With chapter 9's "
-      "code, S3 keeps starting elections, and returns with a higher term that deposes the leader. "
-      "With pre-vote, it raises its term only if a majority would vote for it.");
-  const Service without = measure(run_loose_cable(busy_cluster("plain-clients", tell.seed(10))));
-  Stage stage = run_loose_cable(busy_cluster("plain-availability", tell.seed(10), /*record=*/true));
-  const Service with = measure(stage);
-  compare(tell, "chapter 9", without, "chapter 10", with);
-  tell.claim(without.leaders > 5, "without pre-vote, S3 forces one election after another");
-  tell.claim(with.leaders == 1, "with pre-vote, S1 leads for the whole ten seconds");
-  return stage;
+void pre_vote(Scene& scene) {
+  scene.say(
+      "Four clients read and write for ten simulated seconds. We count the leaders and the "
+      "successful responses, and find the longest gap between two responses.");
+  scene.say(
+      "A loose cable disconnects S3, a follower, for 700 ms of every second. With chapter 10's "
+      "pre-vote, S3 raises its term only if a majority would vote for it.");
+  scene.ask("S1 and S2 are a majority. Can S3's cable hurt them?");
+  const Stage without = run_loose_cable(busy_cluster("plain-clients", scene.seed(10)));
+  const Stage with = run_loose_cable(busy_cluster("plain-availability", scene.seed(10)));
+  scene.show(comparison(service_row("chapter 9", without), "S3 returns with higher terms",
+                        service_row("chapter 10", with)));
+  scene.verdict(Finding::broken, without, measure(without).leaders > 5,
+                "without pre-vote, S3 forces one election after another");
+  scene.verdict(Finding::works, with, measure(with).leaders == 1 && measure(with).longest_gap < 1s,
+                "with pre-vote, S1 serves clients for the whole ten seconds");
 }
 
 // ---- Check-quorum
 
 Stage run_one_way_links(Stage stage) {
-  stage.run_for(1s);
+  pass_time(stage, 1s);
+  stage.caption("S1 stops receiving from its followers, but can still send.");
   stage.cut(S2, S1);
   stage.cut(S3, S1);
-  stage.run_for(9s);
+  pass_time(stage, 9s);
   return stage;
 }
 
-void check_quorum(Telling& tell) {
-  tell.heading("Check-quorum");
-  tell.say(
-      "After one second, the leader stops receiving from its followers, but can still send. It "
-      "can't commit, and its heartbeats keep the followers from replacing it. With check-quorum, a "
-      "leader steps down when it gets no replies from a majority.");
-  const Service without = measure(run_one_way_links(busy_cluster("plain-clients", tell.seed(10))));
-  const Service with =
-      measure(run_one_way_links(busy_cluster("plain-availability", tell.seed(10))));
-  compare(tell, "chapter 9", without, "chapter 10", with);
-  tell.claim(without.leaders == 1 && without.longest_gap > 8s,
-             "without check-quorum, S1 stays leader and the cluster stops");
-  tell.claim(with.leaders > 1 && with.longest_gap < 3s,
-             "with check-quorum, a new leader takes over and service resumes");
+void check_quorum(Scene& scene) {
+  scene.say(
+      "After one second, the leader stops receiving from its followers, but can still send. With "
+      "chapter 10's check-quorum, a leader steps down when it gets no replies from a majority.");
+  scene.ask("The leader can't commit anything. Do its followers replace it?");
+  const Stage without = run_one_way_links(busy_cluster("plain-clients", scene.seed(10)));
+  const Stage with = run_one_way_links(busy_cluster("plain-availability", scene.seed(10)));
+  scene.show(comparison(service_row("chapter 9", without), "its heartbeats still arrive",
+                        service_row("chapter 10", with)));
+  const Service stalled = measure(without), resumed = measure(with);
+  scene.verdict(Finding::broken, without, stalled.leaders == 1 && stalled.longest_gap > 8s,
+                "without check-quorum, S1 stays leader and the cluster stops");
+  scene.verdict(Finding::works, with, resumed.leaders > 1 && resumed.longest_gap < 3s,
+                "with check-quorum, a new leader takes over and service resumes");
 }
 
 // ---- Leadership transfer
 
 Stage run_restarts(Stage stage, bool transfer) {
   for (int restart = 0; restart < 10; ++restart) {
-    stage.run_for(400ms);
-    stage.run_until([](const Stage& now) { return now.leader().has_value(); }, 10s);
-    const ServerId leader = stage.leader().value_or(S1);
+    pass_time(stage, 400ms);
+    const auto has_leader = [&] { return stage.leader().has_value(); };
+    require(stage, advance_until(stage, has_leader, 10s), "the cluster elects a leader");
+    const ServerId leader = *stage.leader();
     if (transfer) stage.transfer_leadership(leader, leader == S2 ? S3 : S2);
-    stage.run_for(100ms);
+    pass_time(stage, 100ms);
     stage.crash(leader);
-    stage.run_for(500ms);
+    pass_time(stage, 500ms);
     stage.restart(leader);
   }
   return stage;
 }
 
-void leadership_transfer(Telling& tell) {
-  tell.heading("Leadership transfer");
-  tell.say(
-      "We restart chapter 10's leader ten times. If it simply stops, the clients wait for an "
-      "election timeout. With a transfer, it first brings a follower up to date and sends it "
-      "TimeoutNow, which makes that follower start an election immediately.");
-  const Stage stage = busy_cluster("plain-availability", tell.seed(10));
-  const Service without = measure(run_restarts(stage, /*transfer=*/false));
-  const Service with = measure(run_restarts(stage, /*transfer=*/true));
-  compare(tell, "stop immediately", without, "transfer, then stop", with);
-  tell.claim(with.longest_gap < without.longest_gap && with.responses > without.responses,
-             "with a transfer, the longest gap is shorter and more requests succeed");
+void leadership_transfer(Scene& scene) {
+  scene.say(
+      "We restart chapter 10's leader ten times. With a transfer, it first brings a follower up to "
+      "date and sends it TimeoutNow, which makes that follower start an election immediately.");
+  scene.ask("How long do the clients wait during a planned restart?");
+  const Stage stage = busy_cluster("plain-availability", scene.seed(10));
+  const Stage without = run_restarts(stage, /*transfer=*/false);
+  const Stage with = run_restarts(stage, /*transfer=*/true);
+  scene.show(comparison(service_row("stop immediately", without), "waiting for timeouts",
+                        service_row("transfer, then stop", with)));
+  const Service abrupt = measure(without), planned = measure(with);
+  scene.verdict(Finding::costly, without, abrupt.longest_gap > 150ms,
+                "if the leader just stops, the gap is longer than an election timeout");
+  scene.verdict(Finding::better, with,
+                planned.longest_gap < abrupt.longest_gap && planned.responses > abrupt.responses,
+                "with a transfer, the longest gap is shorter and more requests succeed");
 }
 
 }  // namespace chapter_10
 
 int demo_availability(Telling& tell) {
   using namespace chapter_10;
-  const Stage stage = pre_vote(tell);
-  check_quorum(tell);
-  leadership_transfer(tell);
-  return tell.end(stage);
+  return play(tell, "1b",
+              {{"Pre-vote", pre_vote},
+               {"Check-quorum", check_quorum},
+               {"Leadership transfer", leadership_transfer}});
 }
 
 }  // namespace raft

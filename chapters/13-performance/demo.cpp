@@ -1,229 +1,204 @@
-// Chapter 13's demo: predicts latency and throughput with the chapter's model, and compares each
-// prediction with a simulated run.
+// Chapter 13's demo: the latency of one write, and the traffic that batching, pipelining and
+// probing save. It counts messages, because real times vary from run to run.
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <string>
-#include <utility>
 #include <vector>
 
-#include "cli/console/telling.h"
-#include "simulation/catalogue.h"
-#include "simulation/stage.h"
+#include "cli/console/scene.h"
+#include "counting_pair.h"
 
 namespace raft {
 namespace chapter_13 {
 
+using namespace demo;
 using namespace std::chrono_literals;
-using Rows = std::vector<std::vector<std::string>>;
+using std::to_string;
 
-constexpr ServerId S1{1};
-constexpr VirtualTime example_round_trip = 6ms;
-constexpr VirtualTime example_sync = 4ms;
+// ---- The latency of one write
 
-std::string ms_text(VirtualTime time) { return fmt::format("{:g} ms", time / 1.0ms); }
+constexpr VirtualTime sync_time = 4ms;
 
-struct FollowerModel {
-  VirtualTime round_trip = example_round_trip;
-  VirtualTime sync = example_sync;
-  bool up = true;
-};
-
-struct ClusterModel {
-  std::vector<FollowerModel> followers = std::vector<FollowerModel>(2);
-  VirtualTime leader_sync = example_sync;
-  bool parallel_write = true;
-  std::uint32_t window = Limits{}.messages_under_way;
-  std::uint32_t batch = Setup{}.entries_per_message;
-};
-
-// The leader waits for the fastest followers that complete a majority, and for its own sync.
-VirtualTime predict_latency(const ClusterModel& cluster) {
+// The leader syncs, and then waits for the fastest followers that complete a majority.
+VirtualTime predict_latency(const Stage& stage, const std::vector<VirtualTime>& round_trips) {
   std::vector<VirtualTime> replies;
-  for (const FollowerModel& follower : cluster.followers) {
-    if (follower.up) replies.push_back(follower.round_trip + follower.sync);
+  for (const ServerId server : stage.servers().without(S1)) {
+    if (stage.running(server)) replies.push_back(round_trips.at(server.value - 2U) + sync_time);
   }
   std::ranges::sort(replies);
-  const std::size_t needed = (cluster.followers.size() + 1) / 2;
-  const VirtualTime majority = replies.at(needed - 1);
-  return cluster.parallel_write ? std::max(cluster.leader_sync, majority)
-                                : cluster.leader_sync + majority;
+  return sync_time + replies.at(stage.servers().size() / 2 - 1);
 }
 
-// Elects S1 on a fast network, and then gives each link and disk the model's delay.
-Stage start_cluster(const ClusterModel& cluster, std::uint64_t seed, bool record = false) {
+// A lone write has nothing to batch or pipeline, so chapter 10's server is just as fast.
+Stage spread_out_cluster(const std::vector<VirtualTime>& round_trips, std::uint64_t seed) {
   NetworkModel network;
-  network.delay_min = network.delay_max = 1ms;
-  network.clients = {.delay_min = 0ms, .delay_max = 0ms};
-  Stage stage(
-      {.node = *find_node_type("availability", cluster.parallel_write ? "" : "ParallelWrite"),
-       .title = "Chapter 13: performance",
-       .servers = static_cast<unsigned>(cluster.followers.size() + 1),
-       .seed = seed,
-       .network = network,
-       .entries_per_message = cluster.batch,
-       .limits = {.messages_under_way = cluster.window},
-       .record = record});
-  stage.time_out(S1);
-  stage.run_until([](const Stage& now) { return now.leader().has_value(); }, 200ms);
-  stage.run_for(105ms);
-
-  const auto set_sync = [&](ServerId server, VirtualTime sync) {
-    stage.set_disk(server, {.sync_min = sync, .sync_max = sync}, "delay " + ms_text(sync));
-  };
-  set_sync(S1, cluster.leader_sync);
-  auto follower = cluster.followers.begin();
-  for (const ServerId server : stage.servers().without(S1)) {
-    const VirtualTime one_way = follower->round_trip / 2;
+  for (const ServerId server : {S2, S3, S4, S5}) {
+    const VirtualTime one_way = round_trips.at(server.value - 2U) / 2;
     network.change({.from = server}, {.delay_min = one_way, .delay_max = one_way});
     network.change({.to = server}, {.delay_min = one_way, .delay_max = one_way});
-    set_sync(server, follower->sync);
-    if (!follower->up) stage.crash(server);
-    ++follower;
   }
-  stage.set_network(network);
-  return stage;
+  return led_by_s1({.node = *find_node_type("plain-availability"),
+                    .servers = 5,
+                    .seed = seed,
+                    .network = network,
+                    .disk = {.sync_min = sync_time, .sync_max = sync_time}});
 }
 
-// Returns the time from the leader's append to its apply.
 VirtualTime time_one_write(Stage& stage) {
+  pass_time(stage, 100ms);  // so that every disk is idle
   const VirtualTime start = stage.now();
-  stage.propose_now(S1, "x=1");
-  stage.run_until([](const Stage& now) { return now.store(S1).get("x") == "1"; }, 1s);
+  const LogIndex before = stage.applied(S1);
+  stage.propose_now(S1, "add X 1");
+  const auto is_applied = [&] { return stage.applied(S1) > before; };
+  require(stage, advance_until(stage, is_applied, 1s), "S1 commits the write");
+  stage.caption(fmt::format("The write took {} ms.", (stage.now() - start) / 1ms));
   return stage.now() - start;
 }
 
-// Runs clients for one second. Returns the latencies of the completed writes, in ascending order.
-std::vector<VirtualTime> run_clients(const ClusterModel& cluster, unsigned clients,
-                                     std::uint64_t seed) {
-  Stage stage = start_cluster(cluster, seed);
-  stage.add_clients(clients, {.think_min = 0ms, .think_max = 0ms, .patience = 5s, .reads = 0});
-  stage.run_for(1s);
-  std::vector<VirtualTime> latencies;
-  for (const Operation& write : stage.history()) {
-    if (write.outcome == OperationOutcome::ok) latencies.push_back(*write.returned - write.called);
-  }
-  std::ranges::sort(latencies);
-  return latencies;
-}
-
-void compare_latency(Telling& tell, std::uint64_t seed) {
-  tell.heading("The latency of one write");
-  tell.say(fmt::format(
-      "Latency is the time from the leader's append to its apply. A follower acknowledges an entry "
-      "after a round trip, r, and a sync, s. The leader waits for the fastest followers that "
-      "complete a majority. With the parallel write, its own sync overlaps with that wait. By "
-      "default there are three servers, r is {} and s is {}. Lines marked ok are claims that "
-      "this program has checked.",
-      ms_text(example_round_trip), ms_text(example_sync)));
-  const FollowerModel local{.round_trip = 2ms}, nearby{.round_trip = 20ms};
-  const FollowerModel distant{.round_trip = 70ms}, down{.up = false};
-  const std::vector<std::pair<std::string, ClusterModel>> clusters = {
-      {"without the parallel write", ClusterModel{.parallel_write = false}},
-      {"with the parallel write", ClusterModel{}},
-      {"one follower syncs in 30 ms",
-       ClusterModel{.followers = {FollowerModel{}, FollowerModel{.sync = 30ms}}}},
-      {"the leader syncs in 30 ms", ClusterModel{.leader_sync = 30ms}},
-      {"five servers, r = 2, 20, 20 and 70 ms",
-       ClusterModel{.followers = {local, nearby, nearby, distant}}},
-      {"the same, one 20 ms follower down",
-       ClusterModel{.followers = {local, down, nearby, distant}}},
-      {"the same, both 20 ms followers down",
-       ClusterModel{.followers = {local, down, down, distant}}}};
-  Rows rows = {{"cluster", "predicted", "simulated"}};
+void latency(Scene& scene) {
+  scene.say(
+      "Five servers are spread over three regions. The leader's round trip is 2 ms to S2, 20 ms to "
+      "S3 and S4, and 70 ms to S5. A sync takes 4 ms. We predict that a write takes the leader's "
+      "sync, plus the round trip and sync of the second fastest follower.");
+  scene.ask("S3 fails, and then S4. What happens to the latency?");
+  const std::vector<VirtualTime> round_trips = {2ms, 20ms, 20ms, 70ms};
+  Stage stage = spread_out_cluster(round_trips, scene.seed(1));
+  Table table{"", "predicted", "simulated"};
   bool exact = true;
-  for (const auto& [name, cluster] : clusters) {
-    Stage stage = start_cluster(cluster, seed);
-    const VirtualTime predicted = predict_latency(cluster);
+  const auto measure = [&](const char* label) {
+    const VirtualTime predicted = predict_latency(stage, round_trips);
     const VirtualTime simulated = time_one_write(stage);
-    rows.push_back({name, ms_text(predicted), ms_text(simulated)});
-    exact = exact && simulated == predicted;
-  }
-  tell.table(rows);
-  tell.claim(exact, "the model predicts every latency exactly");
+    table.add({label, to_string(predicted / 1ms) + " ms", to_string(simulated / 1ms) + " ms"});
+    exact = exact && predicted == simulated;
+  };
+  measure("all servers up");
+  stage.crash(S3);
+  measure("S3 down");
+  stage.crash(S4);
+  measure("S3 and S4 down");
+  table.mark_row("the majority now needs S5");
+  scene.show(table);
+  scene.verdict(Finding::works, stage, exact, "the model predicts every latency exactly");
 }
 
-void compare_throughput(Telling& tell, std::uint64_t seed) {
-  const ClusterModel cluster;
-  const VirtualTime best = predict_latency(cluster);
-  const VirtualTime worst = best + example_sync;
-  const auto syncs_per_second = static_cast<std::size_t>(1s / example_sync);
-  tell.heading("Predicting throughput");
-  tell.say(fmt::format(
-      "Each client sends its next write as soon as it gets a response. By Little's law, "
-      "throughput is the number of clients divided by the mean latency. With group commit, a write "
-      "may wait for one extra sync, so we predict a latency of {} to {}. Each run lasts one "
-      "simulated second.",
-      ms_text(best), ms_text(worst)));
-  Rows rows = {{"clients", "predicted writes/s", "simulated", "median latency", "maximum"}};
-  bool medians_fit = true;
-  std::size_t highest = 0;
-  for (const unsigned clients : {1u, 4u, 16u, 64u}) {
-    const std::vector<VirtualTime> latencies = run_clients(cluster, clients, seed);
-    const VirtualTime median = latencies.at(latencies.size() / 2);
-    const auto rate = [&](VirtualTime latency) { return clients * (1.0s / latency); };
-    // A single client never waits for another client's sync.
-    const std::string predicted = clients == 1
-                                      ? fmt::format("{:.0f}", rate(best))
-                                      : fmt::format("{:.0f} to {:.0f}", rate(worst), rate(best));
-    rows.push_back({std::to_string(clients), predicted, std::to_string(latencies.size()),
-                    ms_text(median), ms_text(latencies.back())});
-    medians_fit = medians_fit && best <= median && median <= worst;
-    highest = std::max(highest, latencies.size());
-  }
-  tell.table(rows);
-  tell.claim(medians_fit, "every median latency is within the predicted range");
-  tell.claim(
-      highest > syncs_per_second,
-      fmt::format("group commit beats the {} writes/s of one sync per write", syncs_per_second));
-  tell.say(
-      "Throughput falls short of the prediction because of tail latency. The model leaves out the "
-      "syncs that prepare the next WAL segment, and some writes wait behind them. The simulator's "
-      "tiny segments exaggerate the effect.");
+// ---- Batching and pipelining
+
+// With both settings off, chapter 13's server sends what chapter 10's does.
+constexpr program::Settings neither{.batching = false, .pipelining = false};
+constexpr program::Settings only_batching{.pipelining = false};
+constexpr program::Settings only_pipelining{.batching = false};
+constexpr program::Settings both{};
+
+// All the commands arrive before the first acknowledgment does.
+CountingPair run_burst(const program::Settings& settings, int turns, std::size_t per_turn) {
+  CountingPair pair(settings);
+  for (int turn = 0; turn < turns; ++turn) pair.propose(per_turn);
+  pair.deliver_all();
+  return pair;
 }
 
-void compare_windows(Telling& tell, std::uint64_t seed) {
-  const FollowerModel follower{.round_trip = 10ms, .sync = 0ms};
-  constexpr unsigned clients = 32;
-  tell.heading("Pipelining and flow control");
-  tell.say(fmt::format(
-      "The leader may have a window of W messages in flight to each follower, with up to B entries "
-      "in each. That limits throughput to W * B / (r + s). Here r is {}, syncs take no time, and "
-      "{} clients keep the window full.",
-      ms_text(follower.round_trip), clients));
-  Rows rows = {{"W", "B", "predicted writes/s", "simulated"}};
-  bool limits_fit = true;
-  for (const auto& [window, batch] :
-       {std::pair{1u, 1u}, std::pair{4u, 1u}, std::pair{16u, 1u}, std::pair{4u, 4u}}) {
-    const ClusterModel cluster{.followers = {follower, follower},
-                               .leader_sync = follower.sync,
-                               .window = window,
-                               .batch = batch};
-    const auto limit = static_cast<std::size_t>(1s / predict_latency(cluster)) * window * batch;
-    const std::size_t simulated = run_clients(cluster, clients, seed).size();
-    rows.push_back({std::to_string(window), std::to_string(batch), std::to_string(limit),
-                    std::to_string(simulated)});
-    limits_fit = limits_fit && simulated <= limit && simulated * 100 >= limit * 95;
+Table list_requests(const CountingPair& pair) {
+  Table table{"request", "entries"};
+  program::Index highest_sent = 0;
+  int number = 0;
+  for (const auto& request : pair.requests()) {
+    std::string entries;
+    for (const auto& entry : request.entries) entries += "[" + entry.command + "]";
+    table.add({to_string(++number), entries});
+    const program::Index last = request.prev_log_index + request.entries.size();
+    if (last <= highest_sent) table.mark_row("nothing new");
+    highest_sent = std::max(highest_sent, last);
   }
-  tell.table(rows);
-  tell.claim(limits_fit, "every run comes within 5% of its limit, and none exceeds it");
+  return table;
+}
+
+std::string cost(const CountingPair& pair) {
+  return fmt::format("{} commands cost {} requests with {} entries", pair.committed(),
+                     pair.requests().size(), pair.entries());
+}
+
+void resent_entries(Scene& scene) {
+  scene.say(
+      "Four commands reach the leader, two in each turn of its event loop, before the first "
+      "acknowledgment does.");
+  scene.ask("How many entries does one follower receive?");
+  const CountingPair before = run_burst(neither, 2, 2), after = run_burst(both, 2, 2);
+  scene.show(list_requests(before), "Without batching or pipelining, as in chapter 10");
+  scene.verdict(Finding::costly, before.trace(), before.entries() > before.committed(),
+                cost(before));
+  scene.show(list_requests(after), "With both");
+  scene.verdict(Finding::better, after.trace(), after.entries() == after.committed(), cost(after));
+}
+
+Table::Row traffic(const char* label, const CountingPair& pair) {
+  return {label, to_string(pair.committed()), to_string(pair.requests().size()),
+          to_string(pair.entries())};
+}
+
+void crowd(Scene& scene) {
+  scene.say(
+      "Season tickets go on sale, and 60 commands arrive, five in each turn. Batching sends one "
+      "request per turn. Pipelining starts each request where the last one ended. Every entry that "
+      "is sent takes CPU time to encode and parse.");
+  scene.ask("How much work does each change save?");
+  const CountingPair before = run_burst(neither, 12, 5), after = run_burst(both, 12, 5);
+  Table table{"", "committed", "requests", "entries sent"};
+  table.add_row(traffic("neither", before));
+  table.mark_row("60 squared");
+  table.add_row(traffic("batching", run_burst(only_batching, 12, 5)));
+  table.add_row(traffic("pipelining", run_burst(only_pipelining, 12, 5)));
+  table.add_row(traffic("both", after));
+  scene.show(table);
+  scene.verdict(Finding::costly, before.trace(),
+                before.entries() == before.committed() * before.committed(),
+                "with neither, the work grows with the square of the crowd");
+  scene.verdict(Finding::better, after.trace(), after.entries() == after.committed(),
+                fmt::format("with both, the leader sends 1/{} as many entries",
+                            before.entries() / after.entries()));
+}
+
+// ---- Probing
+
+CountingPair lose_a_request(bool probing) {
+  CountingPair pair(both);
+  if (!probing) pair.disable_probing();
+  for (int turn = 0; turn < 60; ++turn) pair.propose(1);
+  pair.lose_first_request();
+  pair.deliver_all();
+  return pair;
+}
+
+void lost_request(Scene& scene) {
+  scene.say(
+      "A pipelining leader sends 60 requests, with one entry in each. The first is lost, so the "
+      "follower rejects the other 59.");
+  scene.ask("How often does the leader resend the 60 entries?");
+  const CountingPair without = lose_a_request(false), with = lose_a_request(true);
+  Table table{"", "committed", "requests", "entries received"};
+  table.add_row(traffic("no probing", without));
+  table.mark_row("the square is back");
+  table.add_row(traffic("probing", with));
+  scene.show(table);
+  scene.verdict(Finding::costly, without.trace(), without.entries() > 59 * without.committed(),
+                "without probing, it resends them after every rejection");
+  scene.verdict(Finding::better, with.trace(), with.entries() < 2 * with.committed(),
+                "with probing, it resends them once, and waits for the reply");
 }
 
 }  // namespace chapter_13
 
 int demo_performance(Telling& tell) {
   using namespace chapter_13;
-  const std::uint64_t seed = tell.seed(1);
-  compare_latency(tell, seed);
-  compare_throughput(tell, seed);
-  compare_windows(tell, seed);
-  // The trace shows one write in the chapter's running example.
-  Stage stage = start_cluster(ClusterModel{}, seed, true);
-  time_one_write(stage);
-  return tell.end(stage);
+  return play(tell, "1a",
+              {{"The latency of one write", latency},
+               {"Resent entries", resent_entries},
+               {"Batching and pipelining", crowd},
+               {"Losing a request", lost_request}});
 }
 
 }  // namespace raft

@@ -3,20 +3,22 @@
 
 #include <fmt/format.h>
 
+#include <array>
+#include <cstddef>
 #include <cstdint>
 #include <random>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
-#include "cli/console/telling.h"
+#include "cli/console/scene.h"
 #include "plain_host/switchable/testing.h"
-#include "simulation/catalogue.h"
-#include "simulation/stage.h"
 
 namespace raft {
 namespace chapter_14 {
 
+using namespace demo;
 using plain_testing::Action;
 using plain_testing::Kind;
 using plain_testing::Schedule;
@@ -24,63 +26,7 @@ using plain_testing::Schedule;
 constexpr unsigned seeds_per_row = 1000;
 constexpr std::string_view commit_check = "commit-current-term";
 
-struct Failures {
-  unsigned count = 0;
-  unsigned first_seed = 0;
-  Schedule first_schedule = {};
-};
-
-Failures fuzz(int disabled_rule, bool aimed, unsigned first_seed) {
-  plain_host::disabled_rule = disabled_rule;
-  Failures failures;
-  for (unsigned i = 0; i < seeds_per_row; ++i) {
-    plain_testing::Fuzzer fuzzer{std::mt19937(first_seed + i)};
-    const Schedule schedule = fuzzer.run(aimed);
-    if (fuzzer.simulator.checker.violation.empty() || ++failures.count > 1) continue;
-    failures.first_seed = first_seed + i;
-    failures.first_schedule = schedule;
-  }
-  return failures;
-}
-
-// Returns a shrunk schedule that fails without the commit check.
-Schedule compare_generators(Telling& tell, unsigned first_seed) {
-  tell.heading("Deleting each rule");
-  tell.say(fmt::format(
-      "The plain fuzzer tests chapter 4's Raft with one rule deleted at a time. Each row tries {} "
-      "seeds with uniform actions and with aimed ones, and counts the seeds that violate an "
-      "invariant. Lines marked ok are claims that this program has checked.",
-      seeds_per_row));
-  std::vector<std::vector<std::string>> rows = {
-      {"deleted rule", "uniform", "aimed", "first aimed seed"}};
-  const auto add_row = [&](const char* name, int rule) {
-    const Failures uniform = fuzz(rule, /*aimed=*/false, first_seed);
-    Failures aimed = fuzz(rule, /*aimed=*/true, first_seed);
-    rows.push_back({name, std::to_string(uniform.count), std::to_string(aimed.count),
-                    aimed.count > 0 ? std::to_string(aimed.first_seed) : "-"});
-    return aimed;
-  };
-  bool all_found = true;
-  Schedule original, shrunk;
-  for (const plain_host::Rule& rule : plain_testing::rules) {
-    const Failures aimed = add_row(rule.name, rule.number);
-    all_found = all_found && aimed.count > 0;
-    if (rule.name != commit_check) continue;
-    original = aimed.first_schedule;
-    shrunk = plain_testing::shrink(original);
-  }
-  const bool correct_raft_passes = add_row("none", -1).count == 0;
-  tell.table(rows);
-  tell.claim(all_found, "aimed actions detect every deleted rule");
-  tell.claim(correct_raft_passes, "with every rule in place, they find no violation");
-
-  tell.heading("Shrinking Figure 8");
-  tell.say(fmt::format(
-      "Without {}, the first failing schedule has {} actions, and shrinking leaves {}. We replay "
-      "those in the book's simulator. Compare the logs at the end:",
-      commit_check, original.size(), shrunk.size()));
-  return shrunk;
-}
+// ---- Repeating a schedule in the book's simulator, which can save a replay
 
 ServerId stage_id(plain_testing::ServerId id) { return ServerId{static_cast<std::uint8_t>(id)}; }
 
@@ -97,7 +43,12 @@ void move_message(Stage& stage, const Action& action, bool partitioned) {
   }
 }
 
-void replay_on(Stage& stage, const Schedule& schedule) {
+Stage simulate(const Schedule& schedule, std::string_view disabled_rule) {
+  InvariantSet watched;
+  watched.add(Invariant::state_machine_safety);
+  Stage stage({.node = *find_node_type("plain-safety", disabled_rule),
+               .entries_per_message = 1,
+               .watched = watched});
   plain_testing::ServerId isolated = 0;
   unsigned proposals = 0;
   for (const Action& action : schedule) {
@@ -116,24 +67,143 @@ void replay_on(Stage& stage, const Schedule& schedule) {
       move_message(stage, action, action.from == isolated || action.server == isolated);
     }
   }
+  return stage;
+}
+
+// ---- Fuzzing
+
+struct Failures {
+  unsigned count = 0;
+  unsigned first_seed = 0;
+  Schedule first_schedule = {};
+};
+
+void disable(std::string_view name) {
+  plain_host::disabled_rule = -1;
+  for (const plain_host::Rule& rule : plain_testing::rules) {
+    if (rule.name == name) plain_host::disabled_rule = rule.number;
+  }
+}
+
+Failures fuzz(std::string_view disabled_rule, bool aimed, unsigned first_seed) {
+  disable(disabled_rule);
+  Failures failures;
+  for (unsigned i = 0; i < seeds_per_row; ++i) {
+    plain_testing::Fuzzer fuzzer{std::mt19937(first_seed + i)};
+    const Schedule schedule = fuzzer.run(aimed);
+    if (fuzzer.simulator.checker.violation.empty() || ++failures.count > 1) continue;
+    failures.first_seed = first_seed + i;
+    failures.first_schedule = schedule;
+  }
+  return failures;
+}
+
+// Returns a schedule that fails without the commit check.
+Schedule delete_each_rule(Scene& scene) {
+  scene.say(
+      fmt::format("The chapter's fuzzer tests chapter 4's Raft with one rule deleted at a time. "
+                  "Each row tries {} seeds with uniform actions and with aimed ones, and counts "
+                  "the seeds that violate an invariant.",
+                  seeds_per_row));
+  scene.ask("Do uniformly random faults find every bug?");
+  const auto first_seed = static_cast<unsigned>(scene.seed(1));
+  Table table{"deleted rule", "uniform", "aimed", "first aimed seed"};
+  const auto add_row = [&](std::string_view rule) {
+    const Failures uniform = fuzz(rule, /*aimed=*/false, first_seed);
+    const Failures aimed = fuzz(rule, /*aimed=*/true, first_seed);
+    table.add({rule, std::to_string(uniform.count), std::to_string(aimed.count),
+               aimed.count > 0 ? std::to_string(aimed.first_seed) : "-"});
+    return std::pair(uniform, aimed);
+  };
+  unsigned uniform_misses = 0, aimed_misses = 0;
+  Schedule figure_8;
+  for (const plain_host::Rule& rule : plain_testing::rules) {
+    const auto [uniform, aimed] = add_row(rule.name);
+    uniform_misses += uniform.count == 0;
+    aimed_misses += aimed.count == 0;
+    if (rule.name != commit_check) continue;
+    table.mark_row("Figure 8");
+    figure_8 = aimed.first_schedule;
+  }
+  const bool correct_raft_passes = add_row("none").second.count == 0;
+  scene.show(table);
+  scene.verdict(Finding::broken, Trace{}, uniform_misses > 0,
+                fmt::format("uniform actions miss {} of the bugs", uniform_misses));
+  scene.verdict(Finding::works, simulate(figure_8, commit_check),
+                aimed_misses == 0 && correct_raft_passes,
+                "aimed actions find them all, and the correct Raft passes");
+  return figure_8;
+}
+
+// ---- Shrinking
+
+// Performs the action, and describes it with any election or commit that it causes.
+std::string perform(plain_testing::Simulator& simulator, const Action& action) {
+  constexpr std::array kinds = {"deliver", "deliver last", "drop",    "duplicate", "timeout",
+                                "propose", "restart",      "isolate", "heal"};
+  const std::string link = action.kind <= Kind::duplicate ? fmt::format("S{}->", action.from) : "";
+  std::string text =
+      fmt::format("{} {}S{}", kinds.at(static_cast<std::size_t>(action.kind)), link, action.server);
+  const plain_testing::Server before = simulator.servers.at(action.server);
+  simulator.step(action);
+  const plain_testing::Server& after = simulator.servers.at(action.server);
+  if (after.role != plain_testing::Role::leader) return text;
+  if (before.role != after.role) return fmt::format("{}: wins term {}", text, after.current_term);
+  if (after.commit_index > before.commit_index) text += "  <- commits";
+  return text;
+}
+
+Schedule shrink_figure_8(Scene& scene, const Schedule& original) {
+  scene.say(
+      fmt::format("Without the commit check, the first failing schedule has {} actions. The "
+                  "shrinker deletes actions for as long as the run still fails.",
+                  original.size()));
+  scene.ask("How many of them matter?");
+  disable(commit_check);
+  Schedule shrunk = plain_testing::shrink(original);
+  plain_testing::Simulator simulator;
+  std::vector<Table::Row> rows((shrunk.size() + 1) / 2);
+  for (std::size_t i = 0; i < shrunk.size(); ++i) {
+    rows[i % rows.size()].push_back(fmt::format("{:>2} {}", i + 1, perform(simulator, shrunk[i])));
+  }
+  Table table{"the shrunk run", "continued"};
+  for (const Table::Row& row : rows) table.add_row(row);
+  scene.show(table);
+  const std::string& violation = simulator.checker.violation;
+  scene.verdict(Finding::broken, simulate(shrunk, commit_check), !violation.empty(),
+                fmt::format("these {} actions violate {}", shrunk.size(), violation));
+  return shrunk;
+}
+
+// ---- The regression test
+
+void restore_the_rule(Scene& scene, const Schedule& schedule) {
+  scene.say(
+      "The shrunk schedule is now a regression test. We repeat it in the book's simulator, which "
+      "has a checker of its own.");
+  scene.ask("Does the commit check fix this run?");
+  const Stage without = simulate(schedule, commit_check);
+  require(without, without.violation().has_value(), "the simulator finds the violation too");
+  const ServerId server = *without.violation()->server;
+  scene.show_logs(without, "Without the commit check",
+                  {server, without.view(server).commit_index, "the second commit"});
+  scene.verdict(Finding::broken, without, violates(without, "State Machine Safety"),
+                "two different entries are committed at one index");
+  const Stage with = simulate(schedule, "");
+  scene.show_logs(with, "With it");
+  scene.verdict(Finding::safe, with, !with.violation(), "no committed entry is overwritten");
 }
 
 }  // namespace chapter_14
 
 int demo_testing(Telling& tell) {
   using namespace chapter_14;
-  const Schedule schedule = compare_generators(tell, static_cast<unsigned>(tell.seed(1)));
-  InvariantSet watched;
-  watched.add(Invariant::state_machine_safety);
-  Stage stage({.node = *find_node_type("plain-safety", commit_check),
-               .title = "Chapter 14: testing",
-               .entries_per_message = 1,
-               .watched = watched});
-  replay_on(stage, schedule);
-  tell.show_logs(stage);
-  tell.claim(stage.violation().has_value(),
-             "the book's checker agrees that State Machine Safety is violated");
-  return tell.end(stage, "State Machine Safety");
+  Schedule original, shrunk;
+  return play(
+      tell, "2a",
+      {{"Deleting each rule", [&](Scene& scene) { original = delete_each_rule(scene); }},
+       {"Shrinking Figure 8", [&](Scene& scene) { shrunk = shrink_figure_8(scene, original); }},
+       {"A regression test", [&](Scene& scene) { restore_the_rule(scene, shrunk); }}});
 }
 
 }  // namespace raft

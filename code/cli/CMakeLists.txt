@@ -10,6 +10,7 @@ set_source_files_properties(files/installation.cpp PROPERTIES
 file(GLOB FIRST_DEMO ${PROJECT_SOURCE_DIR}/chapters/06-cluster/demo.cpp)
 file(GLOB DEMO_CONSOLE console/as_typed.cpp console/program_errors.cpp console/refuse.cpp
   console/run_table.cpp console/screen.cpp console/server_table.cpp console/telling.cpp
+  console/demo_steps.cpp console/demo_tables.cpp console/enter_key.cpp console/scene.cpp
   console/reader_program.cpp files/player_page.cpp files/trace_file.cpp files/whole_file.cpp)
 add_library(raft-console OBJECT ${DEMO_CONSOLE} ${FIRST_DEMO})
 target_link_libraries(raft-console PRIVATE raft-server fmt::fmt)

@@ -9,7 +9,7 @@ run_tour() {
   run_plain_raft
   ! may_build || prefer_environment_for "${BOOK_PACKAGES[@]}" "${PLAYGROUND_PACKAGES[@]}"
   say "Next is a larger cluster in the simulator. Its first build takes a few minutes." ""
-  do_demo
+  do_demo --no-wait
   say ""
   if ! try_require_packages "${BOOK_PACKAGES[@]}"; then
     say "" "The book was not built. The demos, scenarios and exercises work without it."
@@ -52,7 +52,7 @@ compile_plain_raft() { # compile_plain_raft SOURCE_DIRECTORY PROGRAM
   unlock_checkout
 }
 
-do_demo() { # do_demo [N] [OPTION...]: saves a trace in build/, unless the options name a file
+do_demo() { # do_demo [N] [OPTION...]: saves the replays in build/, unless the options name a file
   local number=6 arguments=$*
   take_mine_option demo "$@"
   set -- "${OTHER_ARGUMENTS[@]:1}"
@@ -63,34 +63,28 @@ do_demo() { # do_demo [N] [OPTION...]: saves a trace in build/, unless the optio
   [[ -z $MINE_OPTION || ! $number =~ ^(1|1[1-4]|all)$ ]] ||
     usage_error "./learn demo $number: --mine works with one of demos 2 to 10." \
       "Choose one of those, or leave out --mine."
-  local program=(raft demo "$number") trace_option=(--trace)
-  if [[ -z $arguments && ! -x build/bin/raft ]] && may_build; then
+  local program=(raft demo "$number")
+  if [[ -z ${arguments#--no-wait} && ! -x build/bin/raft ]] && may_build; then
     # The first demo has a small program of its own, which compiles faster than raft.
     require_packages "${BUILD_PACKAGES[@]}"
     build_quietly "building the first demo" build raft-demo
-    program=(raft-demo) trace_option=()
+    program=(raft-demo)
   else
     build_raft
   fi
-  case $number in
-    11 | store | 11-store | all) # this demo ends with real processes, if raftd can be built
-      if [[ -w build && -z $(missing_required_names "${RAFTD_PACKAGES[@]}") ]]; then
-        build_targets "building" build raftd
-      fi
-      ;;
-  esac
   replay_page=build/demo-$number.html
   has esbuild || replay_page=build/demo-$number.svg
   replay_page=$(user_path "$replay_page")
   if [[ $number != all && -w build && " $* " != *" --trace"[\ =]* ]]; then
-    set -- "$@" "${trace_option[@]}" "$replay_page"
-    [[ -e $replay_page ]] || PARTIAL_FILE=$replay_page
+    case ${program[0]} in
+      raft-demo) set -- "$replay_page" "$@" ;;
+      *) set -- "$@" --trace "$replay_page" --trace-all ;;
+    esac
   fi
   [[ -z $MINE_OPTION ]] || run_mine demo "$number" "$@"
   cd "$CALLER_DIR" || exit
   RAFT_PROGRAM_NAME=$TYPED_NAME "$CHECKOUT/build/bin/${program[0]}" "${program[@]:1}" "$@" || exit
   cd "$CHECKOUT" || exit
-  PARTIAL_FILE=''
 }
 
 do_database() { # do_database [CHAPTER]

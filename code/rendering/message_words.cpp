@@ -75,8 +75,10 @@ std::string said_by(const InstallSnapshot& body) {
          place_of(body.snapshot->last);
 }
 std::string label_of(const InstallSnapshot& body) {
-  return "snapshot " + place(body.snapshot->last.index) + ", " + std::to_string(body.offset) +
-         " of " + counted(body.snapshot->size, "byte");
+  const std::string snapshot = "snapshot " + place(body.snapshot->last.index) + ", ";
+  const std::string size = counted(body.snapshot->size, "byte");
+  if (body.piece->size() == body.snapshot->size) return snapshot + size;
+  return snapshot + std::to_string(body.offset) + " of " + size;
 }
 
 std::string said_by(const InstallSnapshotReply& body) {

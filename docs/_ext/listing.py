@@ -44,7 +44,7 @@ HIGHLIGHTED = re.compile(r'(<div class="highlight"><pre>(?:<span></span>)?)(.*)(
 # Every part has these; no single entry explains them.
 SAID_BY_ALL = {"on", "allows", "fields"}
 # These files use the names of the plain Raft, some of which the library also has.
-PLAIN_CODE = ("/code/plain/", "/chapters/12-security/permissions.h")
+PLAIN_CODE = "/code/plain/"
 
 
 class code_listing(nodes.literal_block):

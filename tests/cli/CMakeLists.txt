@@ -4,6 +4,8 @@ add_test(NAME cli.program
     ${PROJECT_SOURCE_DIR})
 add_test(NAME cli.campaign
   COMMAND ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/campaign_test.py $<TARGET_FILE:raft-program>)
+add_test(NAME cli.demos
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/demo_test.py $<TARGET_FILE:raft-program>)
 add_test(NAME cli.check
   COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/check_test.py $<TARGET_FILE:raft-program>)
 

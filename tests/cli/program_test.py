@@ -4,7 +4,6 @@
     program_test.py RAFT SOURCE_FOLDER
 """
 
-import contextlib
 import fcntl
 import json
 import os
@@ -457,33 +456,6 @@ class Program(unittest.TestCase):
         self.raft("run", "long.raft", "-q", "--trace", "long.jsonl")
         self.raft("trace", "long.jsonl", "--to", "svg", "-o", "whole.svg")
         self.assertLess(len(self.read("long.svg")), len(self.read("whole.svg")))
-
-    def test_a_demo_says_in_captions_what_it_says(self):
-        self.raft("demo", "6", "--trace", "six.txt")
-        story = self.read("six.txt").decode()
-        self.assertIn("The whole cluster. Five simulated servers", story)
-        self.assertIn("The partition heals.", story)
-        self.assertIn("all five servers have the same state", story)
-
-    def test_the_first_demos_fit_on_two_screens(self):
-        for number in ("1", "6"):
-            done = self.raft("demo", number, "--trace", "demo.svg", env={"COLUMNS": "80"})
-            lines = done.stdout.splitlines()
-            self.assertEqual(done.returncode, 0, done.stdout)
-            self.assertLessEqual(len(lines), 48, f"demo {number}")
-            self.assertEqual([line for line in lines if len(line) > 80], [])
-
-    def test_the_demos_of_part_one_pass_with_any_seed_and_fit_80_columns(self):
-        for number in "123456":
-            for seed in "12345":
-                done = self.raft("demo", number, "--seed", seed, env={"COLUMNS": "80"})
-                self.assertEqual(done.returncode, 0, done.stdout)
-                self.assertEqual([line for line in done.stdout.splitlines() if len(line) > 80], [])
-
-    def test_the_database_demos_pass_with_another_seed(self):
-        for number in ("7", "8", "9", "10"):
-            done = self.raft("demo", number, "--seed", "1")
-            self.assertEqual(done.returncode, 0, done.stdout)
 
     def test_the_same_seed_gives_the_same_bytes_and_another_seed_others(self):
         scenario = os.path.join(SOURCE, "diagrams/06-cluster/bad-network.raft")
@@ -1027,48 +999,6 @@ class Program(unittest.TestCase):
     def test_a_demo_refuses_a_trace_that_it_cannot_write(self):
         self.refused("demo", "2", "--trace", "x.png", because="unknown trace format")
         self.refused("demo", "all", "--trace", "x.svg", because="names one file")
-
-    def test_every_demo_tells_its_story_and_leaves_nothing_behind(self):
-        for number in range(1, 15):
-            done = self.raft("demo", str(number), env={"COLUMNS": "80"})
-            self.assertEqual((done.returncode, done.stderr), (0, ""), f"demo {number}")
-            self.assertEqual([line for line in done.stdout.splitlines() if len(line) > 80], [])
-        self.assertEqual(self.files(), [])
-
-    def test_all_demos_are_told_one_after_the_other(self):
-        names = ("1", "election", "03-replication", "4", "membership", "06-cluster", "storage",
-                 "8", "clients", "10", "store", "security", "performance", "testing")
-        stories = [self.of_the_stage(self.raft("demo", name).stdout) for name in names]
-        done = self.raft("demo", "all")
-        self.assertEqual(done.returncode, 0)
-        self.assertEqual(self.of_the_stage(done.stdout), "\n\n".join(stories))
-
-    def of_the_stage(self, story):
-        """Without what real processes do in demo 11: that is never the same."""
-        return re.sub(r"Failover with real processes\n-+\n.*? from 3 members\n", "", story,
-                      flags=re.DOTALL)
-
-    def test_who_stops_the_demo_with_processes_leaves_none_behind(self):
-        if not os.path.exists(os.path.join(os.path.dirname(RAFT), "raftd")):
-            self.skipTest("raftd is not built")
-        running = subprocess.Popen([RAFT, "demo", "11"], cwd=self.folder, stdout=subprocess.PIPE,
-                                   env={**os.environ, "TMPDIR": self.folder})
-        while not self.members():
-            time.sleep(0.01)
-        running.send_signal(signal.SIGINT)
-        running.communicate(timeout=60)
-        self.assertEqual(running.returncode, 130)
-        self.assertEqual(self.members(), [])
-        self.assertEqual(self.files(), [])
-
-    def members(self):
-        """The processes that work somewhere in this test's folder."""
-        found = []
-        for process in filter(str.isdigit, os.listdir("/proc")):
-            with contextlib.suppress(OSError):
-                if os.readlink(f"/proc/{process}/cwd").startswith(f"{self.folder}/raft-members-"):
-                    found.append(process)
-        return found
 
     def test_a_demo_leaves_a_trace_where_it_is_wanted(self):
         self.assertEqual(self.raft("demo", "election", "--trace", "e.svg").returncode, 0)

@@ -313,7 +313,7 @@ class SmallHouse(unittest.TestCase):
     def test_a_demo_leaves_its_trace_in_build(self):
         self.script(self.root / "tools/esbuild", "exit 0")
         done = self.learn("demo", "2", "--seed", "3")
-        self.assertIn("raft demo 2 --seed 3 --trace build/demo-2.html", done.stdout)
+        self.assertIn("raft demo 2 --seed 3 --trace build/demo-2.html --trace-all", done.stdout)
 
     def test_the_first_demo_builds_only_its_own_program(self):
         self.assertRegex(self.learn("demo").stdout, r"raft-demo build/demo-6[.]\w+\n")
@@ -468,7 +468,7 @@ class SmallHouse(unittest.TestCase):
         done = self.learn()
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertRegex(done.stdout, "(?s)This is the Raft .*is elected leader"
-                                      ".*book 7A Bob: taken.*raft-demo")
+                                      ".*book 7A Bob: taken.*raft-demo [^ ]+ --no-wait")
 
     def test_the_plain_raft_is_compiled_again_only_after_a_change(self):
         header = self.root / "code/plain/membership/raft.h"

@@ -48,9 +48,9 @@ class Installed(unittest.TestCase):
 
 
 class Simulator(Installed):
-    def test_every_demo_runs_and_chapter_11_starts_real_processes(self):
+    def test_every_demo_runs(self):
         text = " ".join(self.shell("raft demo all").split())
-        self.assertIn("We start three raftd processes", text)
+        self.assertIn("Demo 14: ", text)
         self.assertEqual(list(self.cwd.iterdir()), [])
 
     def test_every_scenario_passes(self):

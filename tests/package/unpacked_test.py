@@ -58,9 +58,9 @@ class Unpacked(unittest.TestCase):
             self.assertIn(path, text)
             self.assertTrue((self.top / path).exists(), path)
 
-    def test_every_demo_runs_and_chapter_11_says_where_raftd_is(self):
+    def test_every_demo_runs(self):
         text = " ".join(self.shell("./raft demo all").split())
-        self.assertIn("build raftd from the repository", text)
+        self.assertIn("Demo 14: ", text)
 
     def test_a_scenario_runs_through_links_to_the_program_and_to_its_directory(self):
         (self.home / "bin").mkdir()

@@ -47,7 +47,10 @@ class OneChangedLine(MineTest):
 
         self.assertIn("Leader Completeness is violated", self.mine("explore", status=1))
         self.assertIn("The scenario is saved", self.mine("campaign", "--seeds", "50", status=1))
-        self.assertIn("your code", self.mine("demo", "4", "--trace", "run.jsonl", status=1))
+        report = self.mine("demo", "4", "--trace", "run.jsonl", status=1)
+        self.assertRegex(report, r"(?s)the book's code.*FAILED: Leader Completeness.*of your code")
+        self.assertNotIn("denies its vote", report)
+        self.assertIn("your code", self.trace()[0]["title"])
         script = ("timeout S1\ndeliver all\npropose S1 x=1\ndrop S1->S3\ndeliver all\n"
                   "crash S1\ntimeout S3\ndeliver all\n")
         self.assertIn("Leader Completeness", self.mine("shell", typed=script, status=1))
@@ -59,6 +62,25 @@ class OneChangedLine(MineTest):
         self.assertIn("remove either", self.mine("shell", "--bug", "votes-twice", status=2))
         self.assertIn("did you mean 'restriction-on'", self.mine("run", "restricton-on", status=2))
         self.assertEqual((ROOT / "build/bin/raft-mine").stat().st_mtime_ns, built)
+
+
+class FaultyDemos(MineTest):
+    def assert_demos_fail(self, demos, expected):
+        for demo in demos:
+            report = self.mine("demo", demo, "--trace", "run.jsonl", status=1)
+            self.assertRegex(" ".join(report.split()), f"FAILED: .*{expected}")
+            self.assertNotRegex(report, "SAFE|WORKS|Scene 2")
+            self.assertIn("FAILED", str(self.trace()[-1]))
+
+    def test_a_cluster_without_a_leader_ends_the_demo(self):
+        self.copy(5)
+        self.edit("votes.insert(voter);", "")
+        self.assert_demos_fail("2345", "elect")
+
+    def test_a_flood_of_messages_ends_the_demo(self):
+        self.copy(4)
+        self.edit("if (reply.success) {", "send_heartbeats(); if (reply.success) {")
+        self.assert_demos_fail("4", "flood")
 
 
 class TheBooksFiles(MineTest):

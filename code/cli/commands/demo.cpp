@@ -25,6 +25,8 @@ struct DemoChoice {
   std::string which = {};  // a number, a slug such as "election", or "all"
   std::optional<std::uint64_t> seed = {};
   std::string trace_file = {};  // none: no trace is written
+  bool trace_all = false;
+  bool no_wait = false;
   Screen screen = {};
 };
 
@@ -33,7 +35,7 @@ constexpr std::array<Demo, 14> all_demos = {{
     {2, "02-election", "three servers elect a leader", demo_election},
     {3, "03-replication", "the leader replicates and repairs logs", demo_replication},
     {4, "04-safety", "three rules that protect committed entries", demo_safety},
-    {5, "05-membership", "adding, removing and replacing servers", demo_membership},
+    {5, "05-membership", "changing servers without splitting the cluster", demo_membership},
     {6, "06-cluster", "the whole cluster, with faults and clients", demo_cluster},
     {7, "07-storage", "a write-ahead log that survives crashes", demo_storage},
     {8, "08-compaction", "snapshots replace old log entries", demo_compaction},
@@ -41,7 +43,7 @@ constexpr std::array<Demo, 14> all_demos = {{
     {10, "10-availability", "pre-vote, check-quorum and leadership transfer", demo_availability},
     {11, "11-store", "revisions, watches and leases", demo_store},
     {12, "12-security", "authentication and authorization", demo_security},
-    {13, "13-performance", "predicting latency and throughput", demo_performance},
+    {13, "13-performance", "latency, batching and pipelining", demo_performance},
     {14, "14-testing", "a fuzzer finds Figure 8 and shrinks it", demo_testing},
 }};
 
@@ -69,17 +71,18 @@ std::expected<void, std::string> use_reader_program_in(const Demo& demo) {
   if (demo.number < 2 || demo.number > 10) {
     return std::unexpected("--mine works with demos 2 to 10; choose one, or leave out --mine");
   }
-  auto used = use_reader_program(**find_node_type(plain_node_of(demo.number)));
-  if (used)
-    fmt::print("Any run without a rule, or of an earlier chapter, uses the book's code.\n\n");
-  return used;
+  return use_reader_program(**find_node_type(plain_node_of(demo.number)));
 }
 
 int tell(const Demo& demo, const DemoChoice& choice) {
   if (reader_program()) {
     if (const auto used = use_reader_program_in(demo); !used) return refuse(used.error());
   }
-  Telling telling({.screen = choice.screen, .seed = choice.seed, .trace_file = choice.trace_file});
+  Telling telling({.screen = choice.screen,
+                   .seed = choice.seed,
+                   .trace_file = choice.trace_file,
+                   .trace_all = choice.trace_all,
+                   .wait = !choice.no_wait && choice.which != "all"});
   return demo.tell(telling);
 }
 
@@ -99,9 +102,11 @@ int demo_command(const DemoChoice& choice) {
   for (const Demo& demo : all_demos) {
     if (!all && !is_called(demo, choice.which)) continue;
     if (all && found) fmt::print("\n\n");
+    if (all)
+      fmt::print("{}\n\n",
+                 bold(choice.screen, fmt::format("Demo {}: {}", demo.number, demo.title)));
     found = true;
     worst = std::max(worst, tell(demo, choice));
-    if (worst == exit_interrupted) break;
   }
   if (!found) {
     return refuse(fmt::format("there is no demo '{}'{}; choose from{}\nor 'all'", choice.which,
@@ -116,7 +121,9 @@ constexpr const char* demo_examples = R"(Examples:
   raft demo 2                          also: raft demo election
   raft demo 6 --seed 3                 use different random timeouts and faults
   raft demo 4 --trace run.svg          also draw a space-time diagram
-  raft demo all)";
+  raft demo 4 --trace run.html --trace-all
+                                       save every run: run-1a.html and so on
+  raft demo all                        run every demo, without waiting)";
 
 }  // namespace
 
@@ -134,8 +141,11 @@ void add_demo(CLI::App& app, Chosen& chosen) {
       ->type_name("N");
   command
       .add_option("--trace", options->trace_file,
-                  "Write a trace: .html (player), .svg, .jsonl or .txt")
+                  "Save one run: .html (player), .svg, .jsonl or .txt")
       ->type_name("OUT");
+  command.add_flag("--trace-all", options->trace_all, "Also save every other run, beside OUT")
+      ->needs("--trace");
+  command.add_flag("--no-wait", options->no_wait, "Don't wait for Enter on a terminal");
   add_mine_option(command);
   choose(command, chosen, options, demo_command);
 }

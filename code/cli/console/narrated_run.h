@@ -11,6 +11,7 @@
 #include <string>
 #include <variant>
 
+#include "cli/console/scene.h"
 #include "cli/console/telling.h"
 #include "simulation/stage.h"
 
@@ -21,10 +22,17 @@ namespace raft {
 class NarratedRun {
  public:
   NarratedRun(Telling& tell, Stage& stage) : tell_(tell), stage_(stage) {}
+  /// In a scene, the timeline starts now, and a step that fails throws demo::StepFailed.
+  NarratedRun(demo::Scene& scene, Stage& stage)
+      : tell_(scene.telling()),
+        stage_(stage),
+        reported_(stage.trace().events.size()),
+        in_scene_(true) {}
 
   /// Adds a line to the timeline at the current simulated time. The timeline ends when a step
   /// fails, because the later lines would describe events that did not happen.
   void event(const std::string& text) {
+    if (in_scene_) stage_.caption(text);
     if (!failed_) tell_.event(stage_.now(), text);
   }
 
@@ -41,7 +49,7 @@ class NarratedRun {
 
   /// Waits until one of `servers` leads and has committed an entry of its term, and returns it.
   ServerId await_leader(ServerSet servers) {
-    const bool elected = await("the cluster elects a leader", [&] {
+    const bool elected = await("an elected leader commits an entry of its term", [&] {
       const auto leader = stage_.leader();
       if (!leader || !servers.contains(*leader)) return false;
       const View view = stage_.view(*leader);
@@ -68,9 +76,9 @@ class NarratedRun {
     for (const TraceEvent& recorded : stage_.trace().events) {
       const auto* applied = std::get_if<trace::Applied>(&recorded.what);
       if (!applied || applied->index != index || applied->command != command) continue;
-      event(fmt::format("{} commits \"{}\". Result: {}.", to_string(leader), command,
-                        applied->result));
-      return applied->result;
+      std::string result = applied->result;  // a caption may move the trace's events
+      event(fmt::format("{} commits \"{}\". Result: {}.", to_string(leader), command, result));
+      return result;
     }
     check(false, expected);
     return "";
@@ -99,15 +107,17 @@ class NarratedRun {
 
  private:
   bool run_until(const std::function<bool()>& done, VirtualTime limit) {
-    const auto report_and_check = [&](const Stage& /*stage*/) {
+    const auto report_and_check = [&] {
       report_elections();
       return done();
     };
-    return stage_.run_until(report_and_check, limit);
+    if (in_scene_) return demo::advance_until(stage_, report_and_check, limit);
+    return stage_.run_until([&](const Stage& /*stage*/) { return report_and_check(); }, limit);
   }
 
   // Reports only the first failure, since the others follow from it.
   bool check(bool holds, const std::string& expected) {
+    if (in_scene_) demo::require(stage_, holds, expected);
     if (!holds && !failed_) tell_.claim(false, expected);
     failed_ = failed_ || !holds;
     return holds;
@@ -125,6 +135,7 @@ class NarratedRun {
   Telling& tell_;
   Stage& stage_;
   std::size_t reported_ = 0;  // how many trace events have been examined
+  bool in_scene_ = false;
   bool failed_ = false;
 };
 

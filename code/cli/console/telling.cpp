@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "cli/console/demo_tables.h"
 #include "cli/console/exit_code.h"
 #include "cli/console/refuse.h"
 #include "cli/console/server_table.h"
@@ -74,20 +75,10 @@ void Telling::picture(std::string_view lines) {
 }
 
 void Telling::table(const std::vector<std::vector<std::string>>& rows) {
-  std::vector<std::size_t> widths;
-  for (const auto& row : rows) {
-    widths.resize(std::max(widths.size(), row.size()));
-    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], length_of(row[i]));
-  }
+  demo::Table aligned;
+  for (const auto& row : rows) aligned.add_row(row);
   begin(Block::table);
-  for (const auto& row : rows) {
-    std::string line;
-    for (std::size_t i = 0; i < row.size(); ++i) {
-      line += "  " + row[i] + std::string(widths[i] - length_of(row[i]), ' ');
-    }
-    line.erase(line.find_last_not_of(' ') + 1);
-    fmt::print("{}\n", &row == &rows.front() ? dim(screen(), line) : line);
-  }
+  fmt::print("{}", aligned.text(screen()));
 }
 
 void Telling::event(VirtualTime at, std::string_view text) {

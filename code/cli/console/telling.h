@@ -1,19 +1,7 @@
 #pragma once
 /// @file
-/// The output of a chapter's demo, chapters/NN-slug/demo.cpp. A demo runs a cluster in the
-/// simulator, describes what happens, shows the run, and checks its own claims.
-///
-///     int demo_election(Telling& tell) {
-///       Stage stage({.node = *find_node_type("plain-election"), .title = "Chapter 2",
-///                    .servers = 3, .seed = tell.seed(7)});
-///       tell.about(stage);
-///       tell.heading("The first election");
-///       tell.say("Three servers have just started. ...");
-///       stage.run_until([](const Stage& s) { return s.leader().has_value(); }, 2s);
-///       tell.show(stage);
-///       tell.claim(stage.leader().has_value(), "the cluster has a leader");
-///       return tell.end(stage);
-///     }
+/// Prints a demo's prose, tables and timelines. The chapters' demos arrange these in scenes
+/// (scene.h). A demo without scenes checks its run with claim(), and returns end().
 
 #include <cstdint>
 #include <optional>
@@ -35,6 +23,8 @@ struct DemoOptions {
   Screen screen = {};
   std::optional<std::uint64_t> seed = {};  ///< none: the demo's own
   std::string trace_file = {};             ///< where end() writes the trace
+  bool trace_all = false;                  ///< scenes save their other runs beside that file
+  bool wait = false;                       ///< scenes wait for Enter, if a person can press it
 };
 
 /// The voice of a demo. Everything goes to standard output, in lines that fit the screen.
@@ -45,6 +35,7 @@ class Telling {
   /// The seed that was asked for, or else `usual`.
   std::uint64_t seed(std::uint64_t usual) const { return options_.seed.value_or(usual); }
   const Screen& screen() const { return options_.screen; }
+  const DemoOptions& options() const { return options_; }
 
   /// The title of what follows.
   void heading(std::string_view text);

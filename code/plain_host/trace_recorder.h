@@ -1,0 +1,95 @@
+#pragma once
+/// @file
+/// Records plain servers that run outside the simulator, so that their run can be replayed.
+
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "plain_host/mirror.h"
+#include "trace/event.h"
+
+namespace raft::plain_host {
+
+/// For the servers of chapter 8 or later, with no restart or membership change. Not thread-safe.
+template <class Server>
+class TraceRecorder {
+ public:
+  using PlainMessage = typename Messages<Server>::Plain;
+
+  explicit TraceRecorder(std::string node) { trace_.header.node.name = std::move(node); }
+
+  const Trace& trace() const { return trace_; }
+  void advance(VirtualTime time) { now_ += time; }
+  void caption(std::string text) { record(std::nullopt, trace::Caption{std::move(text)}); }
+
+  /// Call this for each server before its first step.
+  void add(const Server& server) {
+    mirrors_.emplace(server.id, server);
+    trace_.header.servers.add(to_server(server.id));
+    record(to_server(server.id), trace::Joined{});
+  }
+
+  /// Records what the server has done since the last call. Applied entries have no results.
+  void observe(const Server& server, const Input* input = nullptr) {
+    Mirror<Server>& mirror = mirrors_.at(server.id);
+    const ServerId id = to_server(server.id);
+    Occurrences occurrences;
+    const Save save = mirror.update(server, input, occurrences);
+    for (const Occurrence& occurrence : occurrences) {
+      std::visit([&](const auto& what) { record(id, what); }, occurrence);
+    }
+    if (save.needed()) record(id, trace::Saved{save.term_and_vote, save.log_from});
+    for (LogIndex& index = applied_[id]; index.value < server.last_applied;) {
+      index = index.next();
+      if (!mirror.log().contains(index) || mirror.log()[index].kind != EntryKind::command) continue;
+      record(id, trace::Applied{index, std::string(mirror.log()[index].command.bytes())});
+    }
+  }
+
+  /// Returns the message's number, for delivered() or lost().
+  MessageId sent(const PlainMessage& plain) {
+    const Mirror<Server>& sender = mirrors_.at(plain.from);
+    Snapshot snapshot = sender.snapshot();
+    if (const auto* install = std::get_if<4>(&plain.body)) {  // it may be forged
+      snapshot.last = {{install->last_entry.term}, {install->last_index}};
+      snapshot.members = encode(to_configuration(*install->last_entry.configuration));
+      snapshot.size = install->data.size();
+    }
+    const Message message = Messages<Server>::from_plain(plain, {sender.log(), snapshot, {}});
+    clocks_[message.from].step(message.from);
+    sent_.emplace_back(message, clocks_[message.from]);
+    record(message.from, trace::Sent{sent_.size(), message});
+    return sent_.size();
+  }
+
+  /// Call this after `receiver` has handled the message.
+  void delivered(MessageId id, const Server& receiver) {
+    const auto& [message, clock] = sent_.at(id - 1);
+    clocks_[message.to].learn(clock);
+    clocks_[message.to].step(message.to);
+    record(message.to, trace::Delivered{id});
+    const Input input = message;
+    observe(receiver, &input);
+  }
+
+  void lost(MessageId id) { record(sent_.at(id - 1).first.to, trace::Lost{id}); }
+
+ private:
+  void record(std::optional<ServerId> server, trace::What what) {
+    trace_.events.push_back({trace_.events.size() + 1, now_, server, std::move(what),
+                             server ? clocks_[*server] : VectorClock{}});
+  }
+
+  Trace trace_;
+  VirtualTime now_{0};
+  std::map<unsigned, Mirror<Server>> mirrors_;
+  std::map<ServerId, VectorClock> clocks_;
+  std::map<ServerId, LogIndex> applied_;
+  std::vector<std::pair<Message, VectorClock>> sent_;
+};
+
+}  // namespace raft::plain_host

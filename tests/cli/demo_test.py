@@ -1,0 +1,172 @@
+#!/usr/bin/python3
+"""The demos from outside: the size of their scenes, their replays, and when they wait.
+
+    demo_test.py RAFT
+"""
+
+import contextlib
+import os
+import pty
+import re
+import select
+import signal
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+RAFT = os.path.abspath(sys.argv.pop(1))
+ENVIRONMENT = {**os.environ, "COLUMNS": "80", "NO_COLOR": "1", "CI": ""}
+PROMPT = "  [Enter]"
+TIMEOUT = 120
+
+
+class DemoTest(unittest.TestCase):
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        self.folder = Path(scratch.name)
+
+    def raft(self, *arguments, stdin=subprocess.DEVNULL):
+        done = subprocess.run([RAFT, *map(str, arguments)], cwd=self.folder, env=ENVIRONMENT,
+                              stdin=stdin, capture_output=True, encoding="utf-8", check=False,
+                              timeout=TIMEOUT)
+        self.assertEqual((done.returncode, done.stderr), (0, ""), done.stdout)
+        return done.stdout
+
+    def files(self):
+        return sorted(path.name for path in self.folder.iterdir())
+
+
+class Scenes(DemoTest):
+    def check_demo(self, number, *options):
+        text = self.raft("demo", number, "--trace", "run.jsonl", "--trace-all", *options)
+        scenes = re.split(r"\n\n\n(?=Scene )", text)
+        self.assertIn(len(scenes), (2, 3, 4))
+        for position, scene in enumerate(scenes, start=1):
+            self.assertTrue(scene.startswith(f"Scene {position} of {len(scenes)}: "), scene)
+            self.assertEqual(scene.count("?\n\n"), 1, scene)
+            on_terminal = scene.rstrip().replace("?\n\n", f"?{PROMPT}\n\n") + "\n\n[Enter] Next"
+            self.assertLessEqual(len(on_terminal.splitlines()), 40, scene)
+            self.assertLessEqual(max(map(len, on_terminal.splitlines())), 80, scene)
+            self.assertRegex(scene, r"\^| <- ")
+            self.assertRegex(scene, r"\n(BROKEN|COSTLY|SAFE|BETTER|WORKS): ")
+            if (number, position) != (7, 2):  # it has a disk, but no cluster
+                self.assertIn("Replay: ", scene)
+        replays = sorted(re.findall(r"Replay: (\S+)", text))
+        self.assertIn("run.jsonl", replays)
+        self.assertEqual(self.files(), replays)
+        return replays
+
+    def test_every_scene_fits_the_screen_and_has_a_question_a_mark_a_verdict_and_a_replay(self):
+        for number in range(1, 15):
+            with self.subTest(demo=number):
+                self.setUp()
+                replays = self.check_demo(number)
+                if number in (11, 12, 13):  # these record their own traces
+                    for replay in replays:
+                        self.assertIn("commits", self.raft("trace", replay, "--to", "transcript"))
+
+    def test_other_seeds_pass_and_fit_too(self):
+        for number, seeds in {2: 20, 5: 5, 6: 5, 7: 1, 8: 1, 9: 1, 10: 1}.items():
+            for seed in range(1, seeds + 1):
+                with self.subTest(demo=number, seed=seed):
+                    self.setUp()
+                    self.check_demo(number, "--seed", seed)
+
+    def test_only_the_files_that_were_asked_for_are_written(self):
+        self.raft("demo", "safety")
+        self.assertEqual(self.files(), [])
+        self.raft("demo", "04-safety", "--trace", "run.svg")
+        self.assertEqual(self.files(), ["run.svg"])
+
+    def test_a_missing_entry_is_marked_in_its_column(self):
+        self.assertIn("  S2  follower  2     1       [1:no-op]  [1:7A Ada]\n"
+                      "  S3  leader    2     0       [1:no-op]  [2:no-op]\n"
+                      "                                         ^^^^^^^^^ Ada is missing\n"
+                      "BROKEN: ", self.raft("demo", 4))
+
+    def test_no_other_traffic_hides_bobs_entry_in_the_first_replay(self):
+        self.raft("demo", 6, "--trace", "run.jsonl")
+        replay = (self.folder / "run.jsonl").read_text(encoding="utf-8")
+        before, after = replay.split("has deleted Bob's")
+        commands = set(re.findall(r'"command": ?"([^"]+)"', before))
+        self.assertEqual(commands, {"book 7A Ada", "book 7B Bob", "book 7A Kim"})
+        self.assertIn("SAFE: all five servers have the same state", after)
+
+
+class Waiting(DemoTest):
+    def start(self, *arguments, stdin=None, **environment):
+        self.terminal, device = pty.openpty()
+        self.demo = subprocess.Popen([RAFT, "demo", *arguments], stdin=stdin or device,
+                                     stdout=device, stderr=device, env=ENVIRONMENT | environment)
+        os.close(device)
+        self.addCleanup(os.close, self.terminal)
+        self.addCleanup(self.demo.wait)
+        self.addCleanup(self.demo.kill)
+
+    def read(self):
+        """Returns the output up to the next prompt, or to the end."""
+        text = b""
+        with contextlib.suppress(OSError):  # Linux reports the end as an error
+            while b"[Enter]" not in text:
+                self.assertTrue(select.select([self.terminal], [], [], TIMEOUT)[0], text)
+                if not (chunk := os.read(self.terminal, 4096)):
+                    break
+                text += chunk
+        return text.decode().replace("\r", "")
+
+    def press(self, keys):
+        self.assertEqual(select.select([self.terminal], [], [], 0.2)[0], [], "it did not wait")
+        os.write(self.terminal, keys)
+        return self.read()
+
+    def assert_finished(self, text):
+        self.assertNotIn("[Enter]", text)
+        self.assertIn("Scene 3 of 3", text)
+        self.assertEqual(self.demo.wait(TIMEOUT), 0)
+
+    def test_it_waits_after_each_question_and_between_scenes(self):
+        self.start("4")
+        self.assertTrue(self.read().endswith("Does S2 vote for S3?" + PROMPT))
+        for title in ("Figure 8", "Persistence"):
+            self.assertRegex(self.press(b"yes\n"), rf"(?s)SAFE: .*\[Enter\] Next: {title}$")
+            self.assertTrue(self.press(b"\n").endswith("?" + PROMPT))
+        self.assertIn("SAFE: ", self.press(b"\n"))
+        self.assertEqual(self.demo.wait(TIMEOUT), 0)
+
+    def test_ctrl_d_plays_the_rest(self):
+        self.start("4")
+        self.read()
+        self.assert_finished(self.press(b"\x04"))
+
+    def test_ctrl_c_stops_it(self):
+        self.start("4")
+        self.read()
+        self.demo.send_signal(signal.SIGINT)
+        self.assertIn(self.demo.wait(TIMEOUT), (130, -signal.SIGINT))
+
+    def test_it_does_not_wait_with_the_option_in_ci_or_without_a_keyboard(self):
+        for options, how in ((["--no-wait"], {}), ([], {"CI": "true"}),
+                             ([], {"stdin": subprocess.DEVNULL})):
+            self.start("4", *options, **how)
+            self.assert_finished(self.read())
+
+    def test_it_does_not_wait_in_a_pipe(self):
+        terminal, device = pty.openpty()
+        self.addCleanup(os.close, terminal)
+        self.addCleanup(os.close, device)
+        self.assertNotIn("[Enter]", self.raft("demo", 4, stdin=device))
+
+    def test_all_plays_every_demo_without_waiting(self):
+        self.start("all")
+        text = self.read()
+        self.assert_finished(text)
+        self.assertEqual(re.findall(r"(?m)^Demo (\d+): ", text), [str(n) for n in range(1, 15)])
+        for name in ("election", "store", "security", "performance"):
+            self.assertIn(self.raft("demo", name), text)
+
+
+if __name__ == "__main__":
+    unittest.main()
