@@ -85,7 +85,8 @@ function spotsOf(names, { width, height }, racked) {
   const lowest = Math.max(...angles.map(Math.sin));
   const slack = racked && [3, 5].includes(names.length) ? down * (1 - lowest) + 9 : 0;
   const wanted = down + slack / (1 + Math.abs(lowest));
-  const ry = (alone * Math.min(wanted, right * (racked ? 1.3 : 1.25))) / farthest(Math.sin);
+  const tallest = right * (racked && small ? 1.45 : 1.25);
+  const ry = (alone * Math.min(wanted, tallest)) / farthest(Math.sin);
   const middle = height / 2 + ((wanted - down) * ry) / wanted;
   const spots = new Map();
   names.forEach((name, i) => {

@@ -30,6 +30,10 @@ export class Clock {
         this.pressed = false;
       });
     }
+    // Some browsers report no release over a disabled button.
+    addEventListener('pointermove', ({ buttons }) => {
+      this.pressed &&= buttons !== 0;
+    });
     new IntersectionObserver((changes) => {
       this.visible = changes.at(-1).isIntersecting;
     }).observe(root);

@@ -99,6 +99,8 @@ export class Playground {
     this.menu = new RingMenu(this.ring.root, { act, deselect: () => this.pick(null) });
     this.quick = new ActionButtons(act, {});
     this.acts = new ActPanel({ act, choose, complete: (line) => this.stage.complete(line) });
+    // The pane is redrawn only a few times a second, so a button's message may have arrived.
+    this.acts.root.addEventListener('pointerdown', () => this.settle());
     this.editor = new Editor({
       edited: (text) => this.edit(text),
       goToLine: (line) => this.goTo(this.rehearsal.afterLine(line)),

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { book, inBook, noBook, openPlayer, press, source, stopTime } from './pages.mjs';
+import { book, inBook, noBook, openPlayer, press, settled, source, stopTime } from './pages.mjs';
 
 const slugs = readdirSync(join(source, 'chapters')).filter((name) => /^\d\d-/.test(name));
 const chapters = slugs.map((slug) => `chapters/${slug}/chapter.html`);
