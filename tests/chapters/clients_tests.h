@@ -62,8 +62,9 @@ TEST(sessions_survive_a_snapshot) {
 TEST(restoring_a_snapshot_replaces_all_sessions) {
   Database database({1});
   Sessions other;
-  for (Index index = 1; index <= 3; ++index)
+  for (Index index = 1; index <= 3; ++index) {
     other.apply(database.s(1).store, "open session", index);
+  }
   for (int i = 0; i < 3; ++i) {
     const std::string snapshot = database.s(1).sessions.snapshot();
     Sessions restored = other;
@@ -106,8 +107,9 @@ TEST(expiry_depends_only_on_the_order_of_the_log) {
     database.s(1).sessions.limit = 3;
     database.expect_response("open session", "session 4 is open");
     Database later = database;
-    for (const char id : order)
+    for (const char id : order) {
       database.expect_response(id + std::string("#2 x=1"), id == order[0] ? "expired:" : "ok");
+    }
     later.expect_response("open session", "session 5 is open");
     later.expect_response("4#1 x=1", "ok");
   }
@@ -183,8 +185,9 @@ PROGRAM_TEST(the_client_tries_every_server_and_follows_a_redirect) {
       const Socket connection(accept(listeners[id].descriptor, nullptr, nullptr));
       const bool opens = connection.read_line() == "open session";
       if (++attempts > 1) untried.erase(id);
-      if (attempts > 40)
+      if (attempts > 40) {
         expect("the servers that it has not tried again in 40 attempts", untried, Ids{});
+      }
       expect("whether it reaches S12 after \"rejected: the leader is S12\"", attempts < 60, true);
       if (!untried.empty()) {
         connection.write_line("rejected: no leader yet");

@@ -98,8 +98,9 @@ TEST(a_snapshot_can_be_taken_at_every_applied_index) {
     expect("the voters", server.configuration().voters, voters_at(4));
     expect("whether configuration_cache matches the log",
            server.configuration_cache.matches(server.log), true);
-    if (applied < 4)
+    if (applied < 4) {
       expect("the previous voters", server.previous_configuration().voters, voters_at(3));
+    }
   }
 }
 

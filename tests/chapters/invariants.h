@@ -16,8 +16,9 @@ struct ElectionInvariants {
       const auto* reply = std::get_if<RequestVoteReply>(&message.body);
       if (reply != nullptr && reply->vote_granted) check_vote(message, message.to);
       if (std::holds_alternative<RequestVote>(message.body)) check_vote(message, server.id);
-      if (std::holds_alternative<AppendEntries>(message.body))
+      if (std::holds_alternative<AppendEntries>(message.body)) {
         check_leader(message.term, server.id);
+      }
     }
   }
 

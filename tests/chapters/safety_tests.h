@@ -26,8 +26,9 @@ inline void expect_vote(Index index, Term term, bool expected) {
 
 TEST(a_server_votes_only_for_a_log_that_is_as_up_to_date) {
   for (Term term = 1; term <= 4; ++term) {
-    for (Index index = 1; index <= 5; ++index)
+    for (Index index = 1; index <= 5; ++index) {
       expect_vote(index, term, term > 2 || (term == 2 && index >= 3));
+    }
   }
 }
 

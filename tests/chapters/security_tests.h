@@ -113,11 +113,13 @@ TEST(every_key_in_a_command_is_checked) {
   database.expect_response("if safe/x 0 add safe/n 1", "1");
   database.expect_response("list safe/", "safe/n=1");
   database.expect_response("if safe/x 0 if secret 2 safe/x=1", denied);
-  for (const char* command : {"del", "safe/x", "zzz safe/x", "safe/x=1 2"})
+  for (const char* command : {"del", "safe/x", "zzz safe/x", "safe/x=1 2"}) {
     database.expect_response(command, "error:");
+  }
   for (const char* command :
-       {"book safe/x A", "cas safe/x A B", "if safe/y 0 if safe/z 0 del safe/x"})
+       {"book safe/x A", "cas safe/x A B", "if safe/y 0 if safe/z 0 del safe/x"}) {
     database.expect_response(command, "ok");
+  }
 }
 
 SECTION(12, "Authorization at apply time");
@@ -160,8 +162,9 @@ TEST(no_other_name_passes_for_root_or_for_the_owner_of_a_session) {
     const std::string sessions = database.s(1).sessions.snapshot();
     database.user = user;
     for (const char* request :
-         {"get secret", "secret=2", "grant 5", "transfer 2", "1#1 safe/x=1", "1#2 safe/x=2"})
+         {"get secret", "secret=2", "grant 5", "transfer 2", "1#1 safe/x=1", "1#2 safe/x=2"}) {
       database.expect_response(request, denied);
+    }
     expect("the sessions after these requests", database.s(1).sessions.snapshot(), sessions);
   }
 }

@@ -5,18 +5,15 @@
 
 namespace chapter_tests {
 
-// This comes first, because the other tests of the server rely on the name of
-// its file.
+// This comes first, because the other tests of the server rely on the name of its file.
 SECTION(11, "The whole program");
 
 PROGRAM_TEST(the_server_leaves_the_file_of_chapter_10_alone) {
   LiveCluster cluster;
   cluster.start(1);
   cluster.await("status", "S1 ");
-  expect("whether ./server 1 creates service1.data",
-         access("service1.data", F_OK) == 0, true);
-  expect("whether it creates server1.data", access("server1.data", F_OK) == 0,
-         false);
+  expect("whether ./server 1 creates service1.data", access("service1.data", F_OK) == 0, true);
+  expect("whether it creates server1.data", access("server1.data", F_OK) == 0, false);
 }
 
 SECTION(11, "Revisions");
@@ -42,8 +39,7 @@ TEST(a_condition_compares_the_revision) {
   database.expect_response("if x 0 x=2", "failed");
   database.expect_response("if x 1 if y 1 x=2", "failed");
   database.expect_response("if x 1 if y 0 del x", "ok at revision 2");
-  for (const char *command : {"x=1", "y=1"})
-    database.ask(command);
+  for (const char* command : {"x=1", "y=1"}) database.ask(command);
   database.expect_response("if x 2 x=2", "failed");
   database.expect_response("if x 4 x=2", "failed");
   database.expect_response("if x 3 x=2", "ok at revision 5");
@@ -53,28 +49,24 @@ TEST(a_condition_compares_the_revision) {
 
 TEST(a_mistake_behind_a_condition_never_reaches_the_log) {
   Database database({1});
-  for (const char *command :
-       {"if x 0 x+=1", "if x 0 if y 0 book x nothing", "lease 1 x=nothing",
-        "if x 0 book x Ada Lovelace"}) {
+  for (const char* command : {"if x 0 x+=1", "if x 0 if y 0 book x nothing", "lease 1 x=nothing",
+                              "if x 0 book x Ada Lovelace"}) {
     database.expect_response(command, "error:");
   }
-  expect("the last index after these requests", database.raft(1).last_index(),
-         1);
+  expect("the last index after these requests", database.raft(1).last_index(), 1);
 }
 
 SECTION(11, "Watches");
 
 TEST(the_history_gives_the_next_change_with_a_prefix) {
   Store store;
-  for (const char *command : {"seat/1=Ada", "x=1", "del seat/1"})
-    store.apply(command);
+  for (const char* command : {"seat/1=Ada", "x=1", "del seat/1"}) store.apply(command);
   expect("the change to seat/ after revision 0", store.next_change("seat/", 0),
          "seat/1=Ada at revision 1");
   expect("the change after revision 1", store.next_change("seat/", 1),
          "seat/1 deleted at revision 3");
   expect("the change after revision 3", store.next_change("seat/", 3), "none");
-  expect("the change after a future revision", store.next_change("seat/", 9),
-         "none");
+  expect("the change after a future revision", store.next_change("seat/", 9), "none");
 }
 
 SECTION(11, "Compacting the history");
@@ -82,23 +74,17 @@ SECTION(11, "Compacting the history");
 TEST(a_client_learns_that_it_has_missed_changes) {
   Store store;
   store.history_limit = 2;
-  for (const char *command : {"x=1", "x=2", "x=3"})
-    store.apply(command);
-  expect_prefix(
-      "the change after revision 0, when the history has only 2 and 3",
-      store.next_change("x", 0).value_or("none"), "compacted:");
-  expect("the change after revision 1", store.next_change("x", 1),
-         "x=2 at revision 2");
-  expect("the change after revision 2", store.next_change("x", 2),
-         "x=3 at revision 3");
-  expect("a change to a key that starts with x=", store.next_change("x=", 1),
-         "none");
+  for (const char* command : {"x=1", "x=2", "x=3"}) store.apply(command);
+  expect_prefix("the change after revision 0, when the history has only 2 and 3",
+                store.next_change("x", 0).value_or("none"), "compacted:");
+  expect("the change after revision 1", store.next_change("x", 1), "x=2 at revision 2");
+  expect("the change after revision 2", store.next_change("x", 2), "x=3 at revision 3");
+  expect("a change to a key that starts with x=", store.next_change("x=", 1), "none");
 }
 
 TEST(a_listing_has_the_keys_with_a_prefix_and_the_revision) {
   Database database({1});
-  for (const char *command : {"seat/2=Bob", "seat/1=Ada", "a=1", "x=1"})
-    database.ask(command);
+  for (const char* command : {"seat/2=Bob", "seat/1=Ada", "a=1", "x=1"}) database.ask(command);
   database.expect_response("list seat/", "seat/1=Ada seat/2=Bob at revision 4");
   database.expect_response("list y", "nothing at revision 4");
 }
@@ -110,12 +96,11 @@ TEST(a_watch_waits_for_a_change_even_on_a_follower) {
   const ClientId client = database.send("watch x 0", 2);
   database.ask("y=1");
   database.tick(100);
-  expect("the response to \"watch x 0\" before x changes",
-         database.responses[client], "no response");
+  expect("the response to \"watch x 0\" before x changes", database.responses[client],
+         "no response");
   database.ask("x=1");
   database.tick(60);
-  expect("the response after it changes", database.responses[client],
-         "x=1 at revision 2");
+  expect("the response after it changes", database.responses[client], "x=1 at revision 2");
 }
 
 TEST(a_waiting_watch_moves_past_other_keys) {
@@ -127,9 +112,8 @@ TEST(a_waiting_watch_moves_past_other_keys) {
     database.tick(1);
   }
   database.tick(500);
-  expect(
-      "the response to a watch after 505 ticks and five changes to other keys",
-      database.responses[client], "nothing new at revision 5");
+  expect("the response to a watch after 505 ticks and five changes to other keys",
+         database.responses[client], "nothing new at revision 5");
 }
 
 TEST(each_watch_keeps_its_own_place) {
@@ -138,19 +122,15 @@ TEST(each_watch_keeps_its_own_place) {
   const ClientId of_x = database.send("watch x 0");
   const ClientId of_y = database.send("watch y 0");
   database.tick(400);
-  for (const char *command : {"y=1", "x=1", "x=2"})
-    database.ask(command);
+  for (const char* command : {"y=1", "x=1", "x=2"}) database.ask(command);
   database.tick(110);
-  expect("the response to \"watch x 0\"", database.responses[of_x],
-         "x=1 at revision 2");
-  expect("the response to \"watch y 0\"", database.responses[of_y],
-         "y=1 at revision 1");
-  expect("the response to \"watch x 7\" at revision 3",
-         database.responses[ahead], "nothing new at revision 7");
+  expect("the response to \"watch x 0\"", database.responses[of_x], "x=1 at revision 2");
+  expect("the response to \"watch y 0\"", database.responses[of_y], "y=1 at revision 1");
+  expect("the response to \"watch x 7\" at revision 3", database.responses[ahead],
+         "nothing new at revision 7");
   const ClientId next = database.send("watch x 2");
   database.tick(1);
-  expect("the response to \"watch x 2\"", database.responses[next],
-         "x=2 at revision 3");
+  expect("the response to \"watch x 2\"", database.responses[next], "x=2 at revision 3");
 }
 
 SECTION(11, "Serving watches");
@@ -176,16 +156,13 @@ TEST(a_lease_takes_its_keys_with_it) {
   database.expect_response("lease 1 x=1", "no such lease");
   database.expect_response("grant 5", "lease 1");
   database.expect_response("lease 1 x=1", "ok at revision 1");
-  for (const char *command :
-       {"lease 1 y=1", "y=2", "lease 1 z=1", "del z", "z=2"}) {
+  for (const char* command : {"lease 1 y=1", "y=2", "lease 1 z=1", "del z", "z=2"}) {
     database.ask(command);
   }
   database.expect_response("expire 1 0", "ok");
   database.expect_response("get x", "nothing");
-  expect("y, which was rewritten without the lease", database.ask("get y"),
-         "2 at revision 3");
-  expect("z, which was deleted and rewritten", database.ask("get z"),
-         "2 at revision 6");
+  expect("y, which was rewritten without the lease", database.ask("get y"), "2 at revision 3");
+  expect("z, which was deleted and rewritten", database.ask("get z"), "2 at revision 6");
   database.expect_response("renew 1", "no such lease");
   database.expect_response("grant 5", "lease 2");
 }
@@ -194,25 +171,23 @@ TEST(a_key_belongs_to_the_lease_of_its_last_put) {
   for (const bool restarts : {false, true}) {
     for (const std::string lease : {"1", "2"}) {
       situation =
-          std::string(restarts ? "after a restart from a snapshot, " : "") +
-          "lease " + lease +
-          " expires;\nka and kb have lease 1, kc has moved from 1 to 2, and kd "
-          "from 2 to none";
+          std::string(restarts ? "after a restart from a snapshot, " : "") + "lease " + lease +
+          " expires;\nka and kb have lease 1, kc has moved from 1 to 2, and kd from 2 to none";
       Database database({1});
-      for (const char *command :
-           {"grant 86400", "grant 7", "grant 9", "lease 2 kd=4", "lease 1 kc=3",
-            "lease 1 ka=1", "lease 1 ka=1", "lease 1 kb=2"})
+      for (const char* command : {"grant 86400", "grant 7", "grant 9", "lease 2 kd=4",
+                                  "lease 1 kc=3", "lease 1 ka=1", "lease 1 ka=1", "lease 1 kb=2"}) {
         database.ask(command);
+      }
       if (restarts) {
         database.s(1).take_snapshot();
         database.restart_and_elect();
       }
-      for (const char *command : {"lease 2 kc=3", "kd=4", "ka=bad:", "ka=b d"})
+      for (const char* command : {"lease 2 kc=3", "kd=4", "ka=bad:", "ka=b d"}) {
         database.ask(command);
+      }
       database.expect_response("expire " + lease + " 0", "ok");
-      database.expect_response("list k", lease == "1"
-                                             ? "kc=3 kd=4 at revision 9"
-                                             : "ka=1 kb=2 kd=4 at revision 8");
+      database.expect_response(
+          "list k", lease == "1" ? "kc=3 kd=4 at revision 9" : "ka=1 kb=2 kd=4 at revision 8");
       database.expect_response("expire " + lease + " 0", "no such lease");
       database.expect_response("renew 3", "ok");
       database.expect_response("expire 3 2", "failed");
@@ -223,47 +198,40 @@ TEST(a_key_belongs_to_the_lease_of_its_last_put) {
 TEST(a_lease_without_keys_can_be_renewed_and_expire) {
   Store store;
   store.apply("grant 5");
-  for (const std::string command : {"renew 1", "renew 1", "expire 1 2"})
+  for (const std::string command : {"renew 1", "renew 1", "expire 1 2"}) {
     expect("the result of " + command, store.apply(command), "ok");
-  expect("a put with the expired lease", store.apply("lease 1 x=1"),
-         "no such lease");
+  }
+  expect("a put with the expired lease", store.apply("lease 1 x=1"), "no such lease");
 }
 
 TEST(a_malformed_command_changes_nothing) {
   Store store;
-  for (const char *command : {"grant 5", "lease 1 x=1"})
-    store.apply(command);
+  for (const char* command : {"grant 5", "lease 1 x=1"}) store.apply(command);
   const std::string before = store.snapshot();
-  const std::string commands = ",if,if x,if x 1,if x one y=1,if x -1 y=1,if x "
-                               "1 nonsense,grant,grant 0,grant 86401,"
-                               "grant 5 5,grant five,lease,lease 1,lease 1 "
-                               "x,lease 1 x=,lease 1 =1,lease 1 x=1 2,"
-                               "lease 1 del x,lease x=1,renew,renew 1 1,expire "
-                               "1,expire 1 0 0,list,list a b";
+  const std::string commands =
+      ",if,if x,if x 1,if x one y=1,if x -1 y=1,if x 1 nonsense,grant,grant 0,grant 86401,"
+      "grant 5 5,grant five,lease,lease 1,lease 1 x,lease 1 x=,lease 1 =1,lease 1 x=1 2,"
+      "lease 1 del x,lease x=1,renew,renew 1 1,expire 1,expire 1 0 0,list,list a b";
   for (Reader in{commands}; in.more();) {
     const std::string command(in.word(","));
-    expect_prefix("the result of \"" + command + "\"", store.apply(command),
-                  "error:");
-    expect("the store's snapshot after \"" + command + "\"", store.snapshot(),
-           before);
+    expect_prefix("the result of \"" + command + "\"", store.apply(command), "error:");
+    expect("the store's snapshot after \"" + command + "\"", store.snapshot(), before);
   }
 }
 
 SECTION(11, "Lease expiry");
 
-inline std::string holder(Database &database, ServerId id = 1) {
+inline std::string holder(Database& database, ServerId id = 1) {
   return without_revision(database.s(id).store.get("lock"));
 }
 
 TEST(a_lease_expires_just_after_its_ttl) {
   Database database({1});
-  for (const char *command : {"grant 1", "lease 1 lock=Ada"})
-    database.ask(command);
+  for (const char* command : {"grant 1", "lease 1 lock=Ada"}) database.ask(command);
   database.tick(700);
   database.expect_response("renew 1", "ok");
   database.tick(1000);
-  expect("the lock 1000 ticks after its lease of 1 second is renewed",
-         holder(database), "Ada");
+  expect("the lock 1000 ticks after its lease of 1 second is renewed", holder(database), "Ada");
   database.tick(10);
   expect("the lock 10 ticks later", holder(database), "nothing");
 }
@@ -282,24 +250,21 @@ SECTION(11, "Two ways to expire too early");
 
 TEST(a_renewal_defeats_an_expiry_that_follows_it) {
   Store store;
-  for (const char *command : {"grant 5", "lease 1 lock=Ada", "renew 1"})
-    store.apply(command);
-  expect("the result of \"expire 1 0\" after a renewal",
-         store.apply("expire 1 0"), "failed");
+  for (const char* command : {"grant 5", "lease 1 lock=Ada", "renew 1"}) store.apply(command);
+  expect("the result of \"expire 1 0\" after a renewal", store.apply("expire 1 0"), "failed");
   expect("the lock", store.get("lock"), "Ada at revision 1");
 }
 
 TEST(a_new_leader_gives_each_lease_its_whole_ttl) {
   Database database;
-  for (const char *command : {"grant 1", "lease 1 lock=Ada"})
-    database.ask(command);
+  for (const char* command : {"grant 1", "lease 1 lock=Ada"}) database.ask(command);
   for (const ServerId next : {2U, 1U}) {
     database.tick(700);
     database.ask("transfer " + Value(next).text, 3 - next);
   }
   database.tick(900);
-  expect("the lock 900 ticks after a change of leader, with a TTL of 1000",
-         holder(database), "Ada");
+  expect("the lock 900 ticks after a change of leader, with a TTL of 1000", holder(database),
+         "Ada");
   database.tick(200);
   expect("the lock 200 ticks later", holder(database), "nothing");
 }
@@ -309,9 +274,8 @@ SECTION(11, "Two loose ends");
 TEST(no_stored_word_looks_like_a_status) {
   Database database({1});
   database.ask("grant 5");
-  for (const char *command :
-       {"x=unknown:", "rejected:=1", "book x error:", "lease 1 x=compacted:",
-        "cas x nothing unknown:", "add rejected: 1"}) {
+  for (const char* command : {"x=unknown:", "rejected:=1", "book x error:", "lease 1 x=compacted:",
+                              "cas x nothing unknown:", "add rejected: 1"}) {
     database.expect_response(command, "error:");
   }
   database.expect_response("host:port=a:1", "ok at revision 1");
@@ -319,8 +283,7 @@ TEST(no_stored_word_looks_like_a_status) {
 
 TEST(a_session_keeps_no_listing) {
   Database database({1});
-  for (const char *request : {"open session", "1#1 x=Ada"})
-    database.ask(request);
+  for (const char* request : {"open session", "1#1 x=Ada"}) database.ask(request);
   database.expect_response("1#2 list x", "x=Ada at revision 1");
   database.expect_response("1#3 if x 1 list x", "x=Ada at revision 1");
   expect("whether the sessions' snapshot has a listing",
@@ -333,25 +296,20 @@ SECTION(11, "The whole program");
 TEST(revisions_history_and_leases_survive_a_snapshot) {
   Store store;
   Store other;
-  for (const char *command : {"grant 5", "grant 5", "expire 2 0", "lease 1 x=1",
-                              "renew 1", "y=2", "w=3"}) {
+  for (const char* command :
+       {"grant 5", "grant 5", "expire 2 0", "lease 1 x=1", "renew 1", "y=2", "w=3"}) {
     store.apply(command);
   }
-  for (const char *command : {"grant 9", "grant 9", "lease 1 y=0", "v=0"})
-    other.apply(command);
+  for (const char* command : {"grant 9", "grant 9", "lease 1 y=0", "v=0"}) other.apply(command);
   const std::string snapshot = store.snapshot();
   Reader in{snapshot};
   other.restore(in);
   expect("a snapshot of the restored store", other.snapshot(), snapshot);
   expect("the restored TTL of lease 1", other.leases.at(1).ttl, 5);
-  expect("a restored change to a key that starts with y=",
-         other.next_change("y=", 0), "none");
-  expect("the restored history of y", other.next_change("y", 0),
-         "y=2 at revision 2");
-  expect("the restored history", other.next_change("x", 0),
-         "x=1 at revision 1");
-  for (const std::string command :
-       {"get x", "z=1", "grant 5", "expire 1 1", "get x", "get y"}) {
+  expect("a restored change to a key that starts with y=", other.next_change("y=", 0), "none");
+  expect("the restored history of y", other.next_change("y", 0), "y=2 at revision 2");
+  expect("the restored history", other.next_change("x", 0), "x=1 at revision 1");
+  for (const std::string command : {"get x", "z=1", "grant 5", "expire 1 1", "get x", "get y"}) {
     expect("the restored store's result for " + command, other.apply(command),
            store.apply(command));
   }
@@ -360,17 +318,15 @@ TEST(revisions_history_and_leases_survive_a_snapshot) {
 TEST(many_leases_expire_on_time_with_few_proposals_in_flight) {
   Database database;
   for (ServerId id = 1; id <= 3; ++id) {
-    for (int i = 0; i < 100; ++i)
-      database.s(id).store.apply("grant 1");
+    for (int i = 0; i < 100; ++i) database.s(id).store.apply("grant 1");
   }
   database.tick(1000);
   for (int i = 0; i < 100; ++i) {
     database.tick(1);
-    expect_between(
-        "the uncommitted entries while 100 leases expire together",
-        database.raft(1).last_index() - database.raft(1).commit_index, 0, 10);
+    expect_between("the uncommitted entries while 100 leases expire together",
+                   database.raft(1).last_index() - database.raft(1).commit_index, 0, 10);
   }
   database.expect_response("renew 100", "no such lease");
 }
 
-} // namespace chapter_tests
+}  // namespace chapter_tests
