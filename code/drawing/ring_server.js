@@ -60,6 +60,7 @@ function drawDisc({ disc, votes }, server, spot, { state, view }) {
     'aria-label': `${server.name}, ${roleText(server)}${server.paused ? ', paused' : ''}`,
   });
   say(name, server.name);
+  set(name, { style: scale < 0.7 ? 'font-size: 19px' : null }); // legible in the smallest disc
   const patience = view.model?.patience(server, view.time ?? state.time) ?? null;
   set(track, { visibility: patience ? 'visible' : 'hidden' });
   set(timer, {
