@@ -76,7 +76,7 @@ const entriesAt = (logs, index) => logs.map((log) => log.at(index)).filter(Boole
 function widthOf(logs, index, text) {
   const labels = [String(index), ...entriesAt(logs, index).map(text)];
   const longest = Math.max(...labels.map((label) => textWidth(label, 11)));
-  return Math.min(Math.ceil(longest) + 10, maxWidth);
+  return Math.min(Math.ceil(longest) + 8, maxWidth);
 }
 
 /** The lowest index at which two logs have different entries, or 0. */

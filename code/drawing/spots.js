@@ -63,7 +63,7 @@ const nameRoom = 40; // pixels for the names of the rows
 // The grid's rows grow where they take nothing from the ring.
 function roomyPitch(names, size, beside) {
   const spare = beside ? size.height - 4 * margin : isTall(size) ? size.height - 360 : 0;
-  const most = size.width >= 840 ? 38 : 32;
+  const most = size.width >= 840 ? 38 : 30;
   return Math.max(pitchOf(size), Math.min(spare / names.length, most));
 }
 
