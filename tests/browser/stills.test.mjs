@@ -63,7 +63,7 @@ inBook(':at: shows the event that its caption announces', cluster, calm, async (
 });
 
 inBook('a figure without a still picture opens at the start of its run',
-  'exercises/02-election/01-three-candidates/exercise.html', calm, async (page) => {
+  'docs/reading-a-trace.html', calm, async (page) => {
     assert.equal(await page.locator('.figure-switch').count(), 0);
     assert.equal(await clock(await openPlayer(page, page.locator('.figure'))), 0);
   });
