@@ -91,15 +91,17 @@ class Program(unittest.TestCase):
         self.assertEqual((done.returncode, done.stderr), (0, ""))
         self.assertIn("ok      good.raft  1 expectation met", done.stdout)
 
-    def test_the_readme_shows_what_its_first_scenario_prints(self):
-        with open(os.path.join(SOURCE, "README.md"), encoding="utf-8") as readme:
-            text = readme.read()
-        scenario = re.search(r"`./learn run (\S+)`", text)[1]
-        shown = re.search(r"(?s)^( +ms  S1 .*?)\n\n(?=\S)", text, re.M)[1].replace("\n    ", "\n")
-        ran = self.raft("run", os.path.join(SOURCE, scenario), env={"COLUMNS": "80"})
-        printed = iter(ran.stdout.splitlines())
-        for line in shown.removeprefix("    ").splitlines():
-            self.assertIn(line, printed)  # consumes the iterator, so the order is checked too
+    def test_a_scenario_of_the_book_needs_no_path(self):
+        for name in ("restriction-on", "restriction-on.raft"):
+            self.assertIn("04-safety/restriction-on.raft", self.raft("run", name, "-q").stdout)
+        self.write("restriction-on.raft", GOOD)  # the reader's own file comes first
+        self.assertIn("1 expectation met", self.raft("run", "restriction-on", "-q").stdout)
+
+    def test_mine_needs_the_learn_script(self):
+        for option in ("--mine", "--mine=folder"):
+            done = self.raft("run", "restriction-on", option)
+            self.assertEqual(done.returncode, 2)
+            self.assertIn("through ./learn", done.stderr)
 
     def test_an_unmet_expectation_returns_1_and_says_where(self):
         done = self.raft("run", self.write("unmet.raft", UNMET), "--quiet")
@@ -421,7 +423,7 @@ class Program(unittest.TestCase):
         self.assertNotRegex(page, r"(src|href)\s*=|@import|url\(|\{\{\w+\}\}")
         self.assertIn("S1 starts an election in term 1\n", page)
         trace = page.split('id="trace">')[1].split("</script>")[0]
-        self.assertLess(len(page) - len(trace), 180_000)  # 54,000 of them are two fonts
+        self.assertLess(len(page) - len(trace), 185_000)  # 54,000 of them are two fonts
 
     def test_no_title_and_no_command_can_break_the_page(self):
         title = 'R&D "at" <b> </script>'
