@@ -4,6 +4,7 @@
 MINE_OPTION=''      # as the reader would type it again; empty without --mine
 MINE_FOLDER=''      # an absolute path
 MINE_FOLDER_NAME='' # how messages name it
+MINE_RUN=''         # a temporary directory with this run's program and stack trace
 MINE_CHAPTER=''
 OTHER_ARGUMENTS=()
 
@@ -93,6 +94,10 @@ build_mine() {
   QUIET_IF_QUICK=yes
   phase "compiling your code" mine env LC_ALL=C cmake --build --preset release --target raft-mine ||
     report_mine_compile_error "$LOG_DIR/mine.log"
+  # Another ./learn may link other code while this one runs.
+  MINE_RUN=$(mktemp -d "$CHECKOUT/build/mine/run.XXXXXX")
+  trap 'rm -rf "$MINE_RUN"' EXIT
+  ln build/bin/raft-mine "$MINE_RUN" 2>/dev/null || cp build/bin/raft-mine "$MINE_RUN"
   unlock_checkout
 }
 
@@ -101,8 +106,6 @@ run_mine() { # run_mine ARGUMENT...: builds raft-mine, runs it in the caller's d
   # shellcheck source=code/cli/plain_files.sh
   source code/cli/plain_files.sh
   build_mine
-  mine_stack=$(mktemp "$CHECKOUT/build/mine/stack.XXXXXX")
-  trap 'rm -f "$mine_stack"' EXIT
   trap : INT # the program handles Ctrl-C
   trap - TERM HUP
   ulimit -c 0
@@ -110,8 +113,8 @@ run_mine() { # run_mine ARGUMENT...: builds raft-mine, runs it in the caller's d
   # The redirections hide the shell's own message about a crash.
   {
     RAFT_PROGRAM_NAME=$TYPED_NAME RAFT_MINE_OPTION=$MINE_OPTION RAFT_MINE_FOLDER=$MINE_FOLDER_NAME \
-      EXERCISE_STACK_FILE=$mine_stack "$CHECKOUT/build/bin/raft-mine" "$@" 2>&4 || status=$?
+      EXERCISE_STACK_FILE=$MINE_RUN/stack "$MINE_RUN/raft-mine" "$@" 2>&4 || status=$?
   } 4>&2 2>/dev/null
-  ((status <= 128)) || report_mine_crash "$(kill -l "$status")" "$mine_stack"
+  ((status <= 128)) || report_mine_crash "$(kill -l "$status")"
   exit "$status"
 }

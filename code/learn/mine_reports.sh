@@ -39,11 +39,11 @@ show_mine_frames() { # show_mine_frames FRAMES: the innermost lines that are the
   done <<<"$1"
 }
 
-# report_mine_crash SIGNAL STACK_FILE: exits with 1, unless the signal came from outside.
+# report_mine_crash SIGNAL: exits with 1, unless the signal came from outside.
 report_mine_crash() {
   [[ $1 =~ ^(ABRT|BUS|FPE|ILL|SEGV|TRAP|XCPU)$ ]] || return 0
   local frames places problem="crashed with SIG$1" remedy='Check the values that it uses.'
-  frames=$(addr2line -Cfi -e "$CHECKOUT/build/bin/raft-mine" <"$2" 2>/dev/null) || true
+  frames=$(addr2line -Cfi -e "$MINE_RUN/raft-mine" 2>/dev/null <"$MINE_RUN/stack") || true
   places=$(show_mine_frames "$frames")
   case $1:${frames%%"$MINE_FOLDER"/*} in # the calls inside the reader's innermost line
     XCPU:*)

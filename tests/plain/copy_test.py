@@ -58,7 +58,7 @@ class Copy(ReaderTest):
             (self.home / "learn").touch()  # from here on, it is a checkout
 
     def test_bad_arguments(self):
-        for arguments in ([], ["1"], ["15"], ["four"], ["4", ""], ["4", "--force"], ["4", "a", "b"]):
+        for arguments in ([], ["1"], ["15"], ["four"], ["4", ""], ["4", "-f"], ["4", "a", "b"]):
             self.assertIn("Usage:", self.learn("copy", *arguments, status=2))
         self.assertEqual(list(self.home.iterdir()), [])
 

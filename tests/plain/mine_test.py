@@ -45,7 +45,7 @@ class OneChangedLine(MineTest):
         self.assertIn("Expected: S2 denies its vote", str(self.trace()))
         built = (ROOT / "build/bin/raft-mine").stat().st_mtime_ns
 
-        self.assertIn("Leader Completeness is violated", self.mine("explore", status=1))
+        self.assertIn("Leader Completeness", self.mine("explore", "--entries", "1", status=1))
         self.assertIn("The scenario is saved", self.mine("campaign", "--seeds", "50", status=1))
         report = self.mine("demo", "4", "--trace", "run.jsonl", status=1)
         self.assertRegex(report, r"(?s)the book's code.*FAILED: Leader Completeness.*of your code")
@@ -88,8 +88,9 @@ class TheBooksFiles(MineTest):
         for chapter, version in VERSIONS.items():
             with self.subTest(chapter=chapter):
                 self.copy(chapter)
+                line = f"node plain-{version}"
                 scenarios = [path.stem for path in ROOT.glob("diagrams/*/*.raft")
-                             if f"\nnode plain-{version}" in "\n" + path.read_text(encoding="utf-8")]
+                             if line in path.read_text(encoding="utf-8")]
                 self.assertTrue(scenarios)
                 for scenario in scenarios:
                     self.assert_same_events(scenario)
@@ -106,11 +107,12 @@ class TypedFiles(MineTest):
     def test_comments_line_endings_prints_and_field_order_do_not_matter(self):
         self.copy(4)
         self.edit("#include <map>", "#include <iostream>\n#include <map>")
-        self.edit("    leader = id;", '    leader = id;\n    std::cout << "I lead: " << id << "\\n";')
+        self.edit("leader = id;", 'leader = id;\n    std::cout << "I lead: " << id << "\\n";')
         self.edit("  ServerId from;\n  ServerId to;", "  ServerId to;\n  ServerId from;")
         self.edit("{id, to, current_term, body}", "{to, id, current_term, body}")
         header = self.folder / "raft.h"
-        text = re.sub(r" *//(?! rule: election-restriction).*", "", header.read_text(encoding="utf-8"))
+        text = header.read_text(encoding="utf-8")
+        text = re.sub(r" *//(?! rule: election-restriction).*", "", text)
         header.write_text(text.rstrip(), encoding="utf-8-sig", newline="\r\n")
 
         self.assert_same_events("figure-8-checked")

@@ -11,8 +11,10 @@ target_compile_definitions(raft-readers-code PRIVATE RAFT_COMPILE_QUICKLY _GLIBC
 # These replace the project's warnings, and the launcher that records them.
 set_target_properties(raft-readers-code PROPERTIES UNITY_BUILD OFF EXPORT_COMPILE_COMMANDS OFF
   COMPILE_OPTIONS "-O0;-g1;-gdwarf-4;-UNDEBUG;-Werror=return-type" CXX_COMPILER_LAUNCHER "")
-if(CCACHE)
-  set_target_properties(raft-readers-code PROPERTIES CXX_COMPILER_LAUNCHER ${CCACHE})
+target_precompile_headers(raft-readers-code PRIVATE mine/version.h <random>)
+if(CCACHE) # so that changing between two folders compiles neither again
+  set_target_properties(raft-readers-code PROPERTIES CXX_COMPILER_LAUNCHER
+    "env;CCACHE_DEPEND=1;CCACHE_SLOPPINESS=pch_defines,time_macros;${CCACHE}")
 endif()
 
 add_executable(raft-mine EXCLUDE_FROM_ALL mine/startup.cpp mine/watchdog.cpp
