@@ -83,12 +83,13 @@ class StartFromOwnProgram(unittest.TestCase):
         self.type_in(2)
         self.house.tutor("start", "2.11")
         for name in ("raft.h", "main.cpp"):
-            (self.folder("2.11") / name).write_text("my work")
+            (self.folder("2.11") / name).write_text("my work", encoding="utf-8")
         self.assert_rejected("start 2.11 --mine", "has your work")
         self.house.tutor("reset", "2.11")
         self.assertEqual(self.start("2.11"), {"raft.h", "main.cpp"})
         for name in ("raft.h", "main.cpp"):
-            self.assertEqual((self.folder("2.11") / f"{name}.before-reset").read_text(), "my work")
+            backup = self.folder("2.11") / f"{name}.before-reset"
+            self.assertEqual(backup.read_text(encoding="utf-8"), "my work")
 
     def test_wrong_uses_are_explained(self):
         self.assert_rejected("start 2.11 --mine", "there is no raft.h in my/database")
@@ -101,10 +102,10 @@ class StartFromOwnProgram(unittest.TestCase):
     def test_a_debugging_exercise_starts_with_its_bug_and_keeps_the_fix(self):
         exercise, file = EXERCISES["2.10"], self.folder("2.10") / "raft.h"
         self.house.tutor("start", "2.10")
-        self.assertEqual(file.read_text(), exercise.starter_text())
-        file.write_text(exercise.solved_text())
+        self.assertEqual(file.read_text(encoding="utf-8"), exercise.starter_text())
+        file.write_text(exercise.solved_text(), encoding="utf-8")
         self.house.tutor("start", "2.10")
-        self.assertEqual(file.read_text(), exercise.solved_text())
+        self.assertEqual(file.read_text(encoding="utf-8"), exercise.solved_text())
 
 
 if __name__ == "__main__":

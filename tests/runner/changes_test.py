@@ -82,7 +82,8 @@ class Clone(unittest.TestCase):
         write("README.md", "unlisted", *(f"code/plain/store/{name}.h" for name in "abcde"))
         self.assertIn("store/c.h\n  and 2 more\n    -> default lint plain-long", report())
         self.assertEqual(report().splitlines()[-1],
-                         "Areas: default solutions plain plain-processes plain-long compat lint")
+                         "Areas: default solutions coding plain plain-processes plain-long mine "
+                         "compat lint")
 
     def test_each_mistake_has_a_remedy(self) -> None:
         for word in ("absent", "--all", "", "edited", "HEAD:edited"):
