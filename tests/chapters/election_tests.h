@@ -200,7 +200,7 @@ TEST(five_servers_replace_two_leaders_but_not_a_third) {
   }
 }
 
-#if CHAPTER <= 5
+#if CHAPTER <= 5 && !defined(OWN_DRIVER)
 TEST(the_driver_delivers_each_message_once_and_tracks_the_leader) {
   ::Cluster driver;  // the one in main.cpp
   for (unsigned round = 1; round <= 2; ++round) {

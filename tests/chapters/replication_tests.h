@@ -307,6 +307,7 @@ TEST(committed_entries_are_applied_once_and_in_order) {
 #if CHAPTER <= 4
 SECTION(3, "The whole program");
 
+#ifndef OWN_DRIVER
 TEST(the_driver_applies_each_booking_on_every_server) {
   ::Cluster driver;  // the one in main.cpp
   driver.run(1000);
@@ -318,6 +319,7 @@ TEST(the_driver_applies_each_booking_on_every_server) {
     expect("the seats on " + name_of(id), seats, "7A=Ada 7B=Eve ");
   }
 }
+#endif
 
 PROGRAM_TEST(main_gives_the_seat_to_the_first_booking) {
   const std::string output = run_main();

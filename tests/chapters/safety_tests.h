@@ -90,6 +90,7 @@ TEST(a_restart_keeps_the_term_the_vote_and_the_log) {
 #if CHAPTER <= 5
 SECTION(4, "Persist before sending");
 
+#ifndef OWN_DRIVER
 TEST(the_driver_saves_in_the_step_that_sends) {
   ::Cluster driver;  // the one in main.cpp
   for (int i = 0; i < 1100; ++i) {
@@ -104,7 +105,9 @@ TEST(the_driver_saves_in_the_step_that_sends) {
     }
   }
 }
+#endif
 
+#if CHAPTER == 4 || !defined(OWN_DRIVER)
 TEST(the_driver_saves_the_state_that_a_restart_needs) {
   ::Cluster driver;  // the one in main.cpp
   driver.run(500);
@@ -115,6 +118,7 @@ TEST(the_driver_saves_the_state_that_a_restart_needs) {
          terms_of(driver.machines.at(leader).raft), "1");
   expect("its ID", driver.machines.at(leader).raft.id, leader);
 }
+#endif
 #endif
 
 #if CHAPTER == 4
