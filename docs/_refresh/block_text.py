@@ -141,7 +141,8 @@ class BlockText:
         playground = self.link("playground", ROOT / "docs/playground.md")
         return self.figure(block, self.run_picture(block),
                            f"To control this cluster, run `./learn play` and paste "
-                           f"{self.file_link(file)} into the {playground}'s Scenario pane.")
+                           f"{self.file_link(file)} into the {playground}'s Scenario pane, "
+                           "under More tools.")
 
     def picture(self, block: Block) -> str:
         draw = stored_pictures.of_panels if any(block.panels) else stored_pictures.of_still
