@@ -56,7 +56,7 @@ void both_read_seven(Run& run) {
 
 void lost_update(Scene& scene) {
   scene.say(
-      "The cloakroom has seven coats. Two clerks, A and B, each take one more, read the count, add "
+      "The cloakroom has seven coats. Two clerks, A and B, each hang up one, read the count, add "
       "1 and write it back.");
   scene.ask("Every request is linearizable. Is the count right?");
   Run plain;

@@ -55,7 +55,7 @@ void forged_message(Scene& scene) {
 
   SecureRun secure;
   const bool kept = forge_a_snapshot(secure, "mallory").starts_with("Ada");
-  scene.show(secure.table, "Chapter 12's checks the name in the sender's certificate");
+  scene.show(secure.table, "Chapter 12's program checks the name in the sender's certificate");
   scene.verdict(Finding::safe, secure.trace(), kept, "Ada keeps 7A");
 }
 
@@ -82,7 +82,7 @@ void permissions(Scene& scene) {
 
   SecureRun secure;
   const bool kept = overwrite_the_seat(secure).starts_with("Ada");
-  scene.show(secure.table, "Chapter 12's looks up may/mallory");
+  scene.show(secure.table, "Chapter 12's program looks up may/mallory");
   scene.verdict(Finding::safe, secure.trace(), kept, "Ada keeps 7A");
 }
 

@@ -179,7 +179,7 @@ void lost_request(Scene& scene) {
       "follower rejects the other 59.");
   scene.ask("How often does the leader resend the 60 entries?");
   const CountingPair without = lose_a_request(false), with = lose_a_request(true);
-  Table table{"", "committed", "requests", "entries received"};
+  Table table{"", "committed", "requests received", "entries"};
   table.add_row(traffic("no probing", without));
   table.mark_row("the square is back");
   table.add_row(traffic("probing", with));

@@ -148,7 +148,9 @@ std::string perform(plain_testing::Simulator& simulator, const Action& action) {
   simulator.step(action);
   const plain_testing::Server& after = simulator.servers.at(action.server);
   if (after.role != plain_testing::Role::leader) return text;
-  if (before.role != after.role) return fmt::format("{}: wins term {}", text, after.current_term);
+  if (before.role != after.role) {
+    return fmt::format("{}: S{} wins term {}", text, after.id, after.current_term);
+  }
   if (after.commit_index > before.commit_index) text += "  <- commits";
   return text;
 }

@@ -87,8 +87,7 @@ void add_version(std::vector<NodeType>& types, const char* version) {
   [&]<std::size_t... i>(std::index_sequence<i...> /*positions*/) {
     (add_variant(types, type, rules[i].name, Version::template set_factories<rules[i].number>),
      ...);
-  }
-  (std::make_index_sequence<std::size(rules)>{});
+  }(std::make_index_sequence<std::size(rules)>{});
 }
 
 }  // namespace

@@ -21,34 +21,22 @@ namespace raft::plain_host {
 
 /// The version of chapter 3, or a later one.
 template <class Server>
-concept HasLog = requires(Server server) {
-  server.log;
-};
+concept HasLog = requires(Server server) { server.log; };
 /// The version of chapter 4, or a later one.
 template <class Server>
-concept Persists = requires(Server server) {
-  server.persistent_state();
-};
+concept Persists = requires(Server server) { server.persistent_state(); };
 /// The version of chapter 5, or a later one.
 template <class Server>
-concept ChangesVoters = requires(Server server) {
-  server.pending_change;
-};
+concept ChangesVoters = requires(Server server) { server.pending_change; };
 /// The version of chapter 8, or a later one.
 template <class Server>
-concept HasSnapshots = requires(Server server) {
-  server.log.snapshot;
-};
+concept HasSnapshots = requires(Server server) { server.log.snapshot; };
 /// The version of chapter 9, or a later one.
 template <class Server>
-concept HasReads = requires(Server server) {
-  server.start_read();
-};
+concept HasReads = requires(Server server) { server.start_read(); };
 /// The version of chapter 10.
 template <class Server>
-concept HasPreVote = requires(Server server) {
-  server.poll;
-};
+concept HasPreVote = requires(Server server) { server.poll; };
 
 inline ServerId to_server(unsigned id) { return {static_cast<std::uint8_t>(id)}; }
 inline std::optional<ServerId> to_server(std::optional<unsigned> id) {

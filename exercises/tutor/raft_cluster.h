@@ -21,7 +21,7 @@ namespace plain {
 
 /// Starts without a leader. Messages arrive in order, `delay` ticks after they are sent.
 struct RaftCluster {
-  struct InFlight {
+  struct PendingMessage {
     unsigned due;
     Message message;
   };
@@ -30,7 +30,7 @@ struct RaftCluster {
   std::set<ServerId> down;  ///< these servers neither tick nor receive messages
   /// Called for each message that reaches a running server.
   std::function<bool(const Message&)> is_lost = [](const Message&) { return false; };
-  std::deque<InFlight> in_flight;
+  std::deque<PendingMessage> in_flight;
   unsigned delay = 0;
   unsigned now = 0;
 

@@ -18,10 +18,11 @@ EXTENSIONS = Path(__file__).resolve().parents[2] / "docs/_ext"
 sys.path.insert(0, str(EXTENSIONS))
 
 # The scenario directive imports these; nothing that is tested here uses them.
-for name in ("docutils", "sphinx", "sphinx.util", "sphinx.util.docutils"):
+for name in ("docutils", "sphinx", "sphinx.application", "sphinx.util", "sphinx.util.docutils"):
     sys.modules.setdefault(name, types.ModuleType(name))
 sys.modules["docutils"].nodes = types.SimpleNamespace(inline=object, reference=object,
                                                       literal=object)
+sys.modules["sphinx.application"].Sphinx = object
 sys.modules["sphinx.util"].logging = None
 sys.modules["sphinx.util.docutils"].SphinxDirective = object
 sys.modules["sphinx.util.docutils"].SphinxRole = object

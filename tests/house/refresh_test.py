@@ -45,7 +45,8 @@ class Refresh(unittest.TestCase):
                      "diagrams/01-background", "diagrams/02-election"):
             shutil.copytree(ROOT / name, self.root / name, ignore=shutil.ignore_patterns("*.svg"))
         for name in ("docs/clauses.toml", "code/drawing/drawing.css",
-                     "code/playground/assemble.py", "tests/house/include_graph.py"):
+                     "code/playground/assemble.py", "code/playground/challenges.py",
+                     "tests/house/include_graph.py"):
             (self.root / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, self.root / name)
         (self.root / "README.md").touch()
