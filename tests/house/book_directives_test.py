@@ -432,7 +432,7 @@ class Reactions(unittest.TestCase):
 class PlainListings(unittest.TestCase):
     def test_the_closing_brace_is_new_only_in_a_new_function(self):
         for name, is_new in (("is_up_to_date", True), ("handle_request_vote", False)):
-            _, lines = reader_files.excerpt("safety", [name, "start_election"]).stored()
+            _, lines = reader_files.excerpt("safety", [name, "become_leader"]).stored()
             end = next(line for line in lines if line[1:] == "  }")
             self.assertEqual(end.startswith("+"), is_new, name)
 
