@@ -159,7 +159,7 @@ class SmallHouse(unittest.TestCase):
         done = self.learn("play")
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertIn("The playground is at build/playground/playground.html", done.stdout)
-        self.assertIn("press Play", done.stdout)
+        self.assertIn("click the leader", done.stdout)
         self.assertIn("--target playground", self.calls())
         self.assertNotIn("--target book", self.calls())
         self.assertEqual(self.learn("play", "--server").returncode, 2)
