@@ -55,7 +55,7 @@ struct RaftCluster {
   }
 
   void send_outbox(Server& raft) {
-    for (Message& message : raft.outbox) in_flight.push_back({now + delay, std::move(message)});
+    for (const Message& message : raft.outbox) in_flight.push_back({now + delay, message});
     raft.outbox.clear();
   }
 
@@ -67,7 +67,7 @@ struct RaftCluster {
         in_flight.clear();
         FAIL() << "The servers never stop exchanging messages, although no time passes.";
       }
-      const Message message = std::move(in_flight.front().message);
+      const Message message = in_flight.front().message;
       in_flight.pop_front();
       if (down.contains(message.to) || is_lost(message)) continue;
       server(message.to).receive(message);

@@ -36,3 +36,10 @@ foreach(chapter 02-election 03-replication 04-safety)
   target_include_directories(plain-experiments-${version}
     PRIVATE ${PROJECT_SOURCE_DIR}/code/plain/${version})
 endforeach()
+# Otherwise the linter would check this header with the flags of the demo beside it.
+set(SCRIPTED_CLUSTER ${PROJECT_SOURCE_DIR}/chapters/03-replication/scripted_cluster.h)
+set_source_files_properties(${SCRIPTED_CLUSTER} PROPERTIES LANGUAGE CXX)
+add_library(plain-scripted-cluster OBJECT EXCLUDE_FROM_ALL ${SCRIPTED_CLUSTER})
+set_target_properties(plain-scripted-cluster PROPERTIES UNITY_BUILD ON)
+target_include_directories(plain-scripted-cluster
+  PRIVATE ${PROJECT_SOURCE_DIR}/code/plain/replication)

@@ -7,7 +7,7 @@ namespace {
 // The ticks until there is a new leader. Messages take no time.
 unsigned failover_time(unsigned seed) {
   TestCluster cluster;
-  for (const ServerId id : cluster.ids) cluster.server(id).random.seed(7919 * (3 * seed + id));
+  for (const ServerId id : cluster.ids) cluster.server(id).random.seed(7919UL * (3 * seed + id));
   cluster.call(1, "book 7A Ada");
   cluster.down = {3};
   cluster.call(1, "book 7B Bob");
