@@ -66,7 +66,7 @@ TEST(ACommittedCommand, is_reported_by_every_server) {
   theater.expect({1, 2, 3, 4, 5}, receipt, "committed", "The leader changed after the commit.");
 }
 
-TEST(ACommandPendingMessage, is_unknown) {
+TEST(ACommandInFlight, is_unknown) {
   Theater theater;
   theater.down = {3, 4, 5};
   theater.expect({1, 2, 3}, theater.order(1), "unknown",
