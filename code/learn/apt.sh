@@ -31,12 +31,27 @@ may_use_apt() { # may_use_apt ENTRY...: asks for a password only if one of them 
 as_root() {
   local sudo=()
   ((EUID == 0)) || sudo=(sudo)
-  "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive "$@"
+  "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive LC_ALL=C.UTF-8 LANGUAGE= "$@" # English errors
+}
+
+# Automatic updates often hold apt's locks on a new machine. The option DPkg::Lock::Timeout would
+# wait for only some of them.
+retry_while_locked() { # retry_while_locked COMMAND...: only in a phase
+  local errors status waiting=''
+  while true; do
+    { errors=$("$@" 2>&1 >&4) && status=0 || status=$?; } 4>&1
+    [[ $status != 0 && $errors == *"Could not get lock"* ]] || break
+    [[ -n $waiting ]] || say "" "Waiting for another program to finish using apt (Ctrl-C cancels)."
+    waiting=yes
+    sleep 2
+  done
+  printf '%s\n' "$errors" >&2
+  return "$status"
 }
 
 update_package_list() {
   [[ -z $package_list_updated ]] || return 0
-  try_phase "updating the package list" apt-update as_root apt-get update &&
+  try_phase "updating the package list" apt-update retry_while_locked as_root apt-get update &&
     package_list_updated=yes
 }
 
@@ -92,7 +107,8 @@ install_entries() { # install_entries ENTRY...
   choose_offered "$@" || return $APT_CANNOT_HELP
   local title="installing ${#offered[@]} packages"
   ((${#offered[@]} != 1)) || title=${title%s}
-  ((${#offered[@]} == 0)) || try_phase "$title" apt-install run_apt_install "${offered[@]}"
+  ((${#offered[@]} == 0)) ||
+    try_phase "$title" apt-install retry_while_locked run_apt_install "${offered[@]}"
 }
 
 # install_with_apt ENTRY...: installs those that are missing. If a required one stays missing, it

@@ -5,10 +5,11 @@ import json
 import os
 import shutil
 import sys
+import time
 from importlib.util import find_spec
 from pathlib import Path
 
-from commands import LintError, Skipped, output, run
+from commands import LintError, Skipped, failure, output, run
 
 HERE = Path(__file__).resolve().parent
 NODE_MODULES = HERE / "node_modules"
@@ -20,6 +21,18 @@ MODULES = {"python3-flake8": "flake8", "python3-mypy": "mypy"}
 # clang-tidy also parses programs that the default tests don't build, so it needs their headers.
 HEADERS = {"libnghttp2-dev": Path("/usr/include/nghttp2/nghttp2.h")}
 ACTIONLINT_VERSION = "1.7.12"
+
+
+def run_apt(command: list[str]) -> None:
+    """Waits for apt's locks. The option DPkg::Lock::Timeout would cover only some of them."""
+    waiting = False
+    while "Could not get lock" in (error := failure(run(command, HERE))):
+        if not waiting:
+            print("Waiting for another program to finish using apt.", flush=True)
+        waiting = True
+        time.sleep(2)
+    if error:
+        raise LintError(f"`{' '.join(command)}` failed:\n{error}")
 
 
 def install_debian_packages() -> None:
@@ -35,13 +48,12 @@ def install_debian_packages() -> None:
         raise LintError("Required tools are missing. On Debian, run this as root:\n"
                         f"  apt-get {' '.join(install)}")
     print("Installing Debian packages:", *missing, flush=True)
-    apt_get = [*sudo, "env", "DEBIAN_FRONTEND=noninteractive",
-               "apt-get", "-o", "DPkg::Lock::Timeout=600"]
+    apt_get = [*sudo, "env", "DEBIAN_FRONTEND=noninteractive", "LC_ALL=C", "apt-get"]
     checkout = os.open(HERE.parents[1], os.O_RDONLY)
     try:
         fcntl.flock(checkout, fcntl.LOCK_EX)  # ./learn holds this lock while it runs apt-get
-        output([*apt_get, "update"], HERE)
-        output([*apt_get, *install], HERE)
+        run_apt([*apt_get, "update"])
+        run_apt([*apt_get, *install])
     finally:
         os.close(checkout)
 
