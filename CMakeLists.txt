@@ -121,6 +121,7 @@ add_subdirectory(exercises)
 
 add_subdirectory(docs)
 
+add_custom_target(long-tests) # the test programs that tests/runner takes out of `all`
 if(BUILD_TESTING AND TARGET GTest::gmock)
   add_subdirectory(tests/runner)
 endif()

@@ -50,6 +50,7 @@ dependencies:
   - grpcio  # [linux]
   - jq
   - jsonschema
+  - make
   - procps-ng  # [linux]
   - protobuf  # [linux]
   - pyyaml

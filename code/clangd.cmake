@@ -2,15 +2,7 @@
 # the generated files of a unity build, so clangd would guess each file's flags from its name, and
 # give code/store/ those of code/plain/store/. This one lists every source, and the headers beside it.
 
-function(targets_below result directory)
-  get_directory_property(targets DIRECTORY ${directory} BUILDSYSTEM_TARGETS)
-  get_directory_property(children DIRECTORY ${directory} SUBDIRECTORIES)
-  foreach(child ${children})
-    targets_below(more ${child})
-    list(APPEND targets ${more})
-  endforeach()
-  set(${result} ${targets} PARENT_SCOPE)
-endfunction()
+include(${CMAKE_CURRENT_LIST_DIR}/targets_below.cmake)
 
 # The target's C++ sources in the repository, except for the plain programs, which need no flags.
 function(own_sources result target)

@@ -24,7 +24,10 @@ has_same_toolchain() { # has_same_toolchain DIRECTORY: as when it was configured
   [[ $saved == "$(toolchain_id)" ]]
 }
 
-is_reusable() { # is_reusable DIRECTORY: not if the checkout was moved or copied
+is_reusable() { # is_reusable DIRECTORY: not if the checkout has moved, or after a build with Make
+  local generator
+  generator=$(grep -s '^CMAKE_GENERATOR:' "$1/CMakeCache.txt") || true
+  [[ -z $generator || $generator == *=Ninja ]] || return 1
   grep -qsxF "CMAKE_HOME_DIRECTORY:INTERNAL=$CHECKOUT" "$1/CMakeCache.txt" &&
     has_same_toolchain "$1"
 }

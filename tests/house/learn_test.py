@@ -360,6 +360,27 @@ class SmallHouse(unittest.TestCase):
         self.assertRegex(self.calls(), r"apt-get install -y --no-install-recommends libfmt-dev ")
         self.assertNotIn("sphinx", self.calls(), "what a demo needs is not what the book needs")
 
+    def test_apt_is_retried_while_another_program_holds_its_lock(self):
+        (self.root / "bare").touch()
+        self.script(self.root / "tools/apt-get", """
+            if [ -e "tried-$1" ]; then echo "$1" >>succeeded; exit; fi
+            touch "tried-$1"
+            echo "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7" >&2
+            exit 100""")
+        done = self.learn("demo")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("Waiting for another program to finish using apt", done.stdout)
+        self.assertEqual((self.root / "succeeded").read_bytes().split()[:2],
+                         [b"update", b"install"])
+
+    def test_a_build_directory_of_another_generator_is_configured_afresh(self):
+        (self.root / "build/CMakeFiles").mkdir(parents=True)
+        (self.root / "build/CMakeCache.txt").write_text(
+            f"CMAKE_HOME_DIRECTORY:INTERNAL={self.root}\nCMAKE_GENERATOR:INTERNAL=Unix Makefiles\n",
+            encoding="utf-8")
+        self.assertEqual(self.learn("run").returncode, 0)
+        self.assertFalse((self.root / "build/CMakeFiles").exists())
+
     def test_the_book_gets_what_its_playground_needs(self):
         (self.root / "bare").touch()
         self.learn("book")

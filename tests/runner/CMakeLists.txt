@@ -12,3 +12,10 @@ execute_process(
 cmake_language(EVAL CODE "${commands}")
 ]])
 set_property(DIRECTORY PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/labels.cmake)
+
+option(RAFT_DEFAULT_AREA_ONLY "Limit a plain build and a plain ctest to the default tests" ON)
+if(RAFT_DEFAULT_AREA_ONLY)
+  include(default_area.cmake)
+else()
+  file(REMOVE ${PROJECT_BINARY_DIR}/CTestCustom.cmake)
+endif()

@@ -2,6 +2,7 @@
 """The runner with the real CMake, ctest and test frameworks, on the project in sample/."""
 
 import json
+import re
 import shutil
 import subprocess
 import sys
@@ -14,6 +15,15 @@ import skips
 HERE = Path(__file__).resolve().parent
 
 
+def copy_sample(root: Path) -> None:
+    shutil.copytree(HERE / "sample", root, dirs_exist_ok=True)
+    shutil.copytree(HERE, root / "tests/runner")
+    shutil.copy(HERE / "sample/tiers.toml", root / "tests/runner")
+    shutil.copytree(HERE.parents[1] / ".ci", root / ".ci")
+    (root / "code").mkdir()
+    shutil.copy(HERE.parents[1] / "code/targets_below.cmake", root / "code")
+
+
 class SampleProject(unittest.TestCase):
     root: Path
     maxDiff = None
@@ -22,11 +32,7 @@ class SampleProject(unittest.TestCase):
     def setUpClass(cls) -> None:
         cls.root = Path(tempfile.mkdtemp())
         cls.addClassCleanup(shutil.rmtree, cls.root)
-        shutil.copytree(HERE / "sample", cls.root, dirs_exist_ok=True)
-        (cls.root / "tests/runner").mkdir(parents=True)
-        for path in (HERE / "CMakeLists.txt", HERE / "optional_tests.cmake", *HERE.glob("*.py")):
-            shutil.copy(path, cls.root / "tests/runner")
-        shutil.copytree(HERE.parents[1] / ".ci", cls.root / ".ci")
+        copy_sample(cls.root)
         subprocess.run(["cmake", "--preset", "release"], cwd=cls.root, check=True,
                        stdout=subprocess.DEVNULL)
 
@@ -130,6 +136,42 @@ class SampleProject(unittest.TestCase):
 
     def test_ctest_has_a_default_timeout(self) -> None:
         self.assertIn("Test timeout computed to be: 1800", self.ctest("-L", "default", "-V"))
+
+
+class PlainCMake(unittest.TestCase):
+    """The README's line for CMake, with the default generator."""
+
+    def setUp(self) -> None:
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        copy_sample(self.root)
+        self.cmake("-B", "build")
+        self.cmake("--build", "build", "-j", "2")
+
+    def cmake(self, *arguments: str) -> None:
+        subprocess.run(["cmake", *arguments], cwd=self.root, check=True, stdout=subprocess.DEVNULL)
+
+    def ctest(self, *arguments: str) -> tuple[bool, list[str]]:
+        """Whether it passed, and the tests that it started."""
+        done = subprocess.run(["ctest", "--test-dir", "build", *arguments], cwd=self.root,
+                              capture_output=True, encoding="utf-8", check=False)
+        return done.returncode == 0, re.findall(r"Start +\d+: (.*)", done.stdout)
+
+    def test_it_builds_and_runs_the_default_area_unless_asked_for_more(self) -> None:
+        self.assertCountEqual([file.name for file in self.root.glob("build/*-built")],
+                              ["quick-built", "manual-built"])
+        for options in (["-j", "2"], ["-E", "slow"], ["-LE", "slow"]):
+            self.assertEqual(self.ctest(*options), (True, ["passes"]), options)
+        self.cmake("--build", "build", "--target", "slow-program")
+        for option in ("-L", "--label-regex", "-R", "--tests-regex"):
+            self.assertEqual(self.ctest(option, "slow"), (True, ["slow.passes"]), option)
+
+    def test_the_failed_test_is_rerun_after_either_kind_of_run(self) -> None:
+        self.assertEqual(self.ctest("-L", "slow"), (False, ["slow.passes"]))
+        self.assertEqual(self.ctest("--rerun-failed"), (False, ["slow.passes"]))
+        table = self.root / "tests/runner/tiers.toml"
+        table.write_bytes(table.read_bytes().replace(b'"fails.*"', b'"fails.[aem]*"'))
+        self.assertEqual(self.ctest(), (False, ["passes", "fails.with_a_skip"]))
+        self.assertEqual(self.ctest("--rerun-failed"), (False, ["fails.with_a_skip"]))
 
 
 class Output(unittest.TestCase):

@@ -79,7 +79,8 @@ def build(table: Table, area: Area) -> list[Result]:
               if not any(matches(target, [pattern]) for target in wanted)]
     if area.catch_all:
         wanted += [path for path in targets.in_all(area.preset)
-                   if not table.is_reserved(area.preset, Path(path).name)]
+                   if not table.is_reserved(area.preset, Path(path).name)
+                   and Path(path).name != "default-area"]  # its documents have their own steps
     return absent + failures(wanted)
 
 
