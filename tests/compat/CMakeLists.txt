@@ -28,8 +28,10 @@ add_test(NAME compat.headers COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/he
 set_tests_properties(compat.headers PROPERTIES ENVIRONMENT
   "CMAKE=${CMAKE_COMMAND};RAFT_BUILD=${PROJECT_BINARY_DIR};CXX=${CMAKE_CXX_COMPILER}")
 
-add_test(NAME compat.aea6053c-sources
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/plain_sources_test.py -v)
+foreach(release aea6053c 80886f32)
+  add_test(NAME compat.${release}-sources
+    COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/plain_sources_test.py ${release} -v)
+endforeach()
 
 # ---- programs
 
@@ -39,12 +41,16 @@ if(RAFT_LINKS_WITH_GOLD)
   add_link_options(-fuse-ld=gold)
 endif()
 
-# compat_program(NAME SOURCE...). Frozen sources cannot be fixed, so their warnings are off.
-function(compat_program name)
-  add_executable(compat-${name} EXCLUDE_FROM_ALL ${ARGN})
-  target_compile_options(compat-${name} PRIVATE -O0 -w)
-  set_target_properties(compat-${name} PROPERTIES
+# frozen_program(TARGET SOURCE...). Frozen sources cannot be fixed, so their warnings are off.
+function(frozen_program target)
+  add_executable(${target} EXCLUDE_FROM_ALL ${ARGN})
+  target_compile_options(${target} PRIVATE -O0 -w)
+  set_target_properties(${target} PROPERTIES
     RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR} UNITY_BUILD OFF)
+endfunction()
+
+function(compat_program name) # compat_program(NAME SOURCE...)
+  frozen_program(compat-${name} ${ARGN})
   add_dependencies(compat-programs compat-${name})
 endfunction()
 
@@ -91,24 +97,24 @@ endforeach()
 # ---- rolling upgrades from earlier releases, which are built from Git
 
 if(TARGET raftd)
-  set(built "")
-  foreach(release 5fd52e7f 94f2edb6 aea6053c)
+  add_custom_target(upgrade-programs)
+  foreach(release 5fd52e7f 94f2edb6 aea6053c 80886f32)
     set(old ${CMAKE_BINARY_DIR}/releases/${release})
-    # One at a time, so that a release finds the objects of the one before it in ccache.
     add_custom_command(OUTPUT ${old}/bin/raftd ${old}/bin/replica
       COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/upgrade/build_release.sh ${release} ${old}
       COMMAND ${CMAKE_COMMAND} -E touch ${old}/bin/raftd ${old}/bin/replica
-      DEPENDS programs/replica_5fd52e7f.cpp ${built}
+      DEPENDS programs/replica_5fd52e7f.cpp
+      USES_TERMINAL # one at a time, so that a release finds the objects of the others in ccache
       COMMENT "Building release ${release}"
       VERBATIM)
-    list(APPEND built ${old}/bin/raftd)
+    add_custom_target(upgrade-${release} DEPENDS ${old}/bin/raftd)
+    add_dependencies(upgrade-${release} raftd raft-program compat-5fd52e7f-replica)
+    add_dependencies(upgrade-programs upgrade-${release})
     add_raftd_test(upgrade.${release}-raftd upgrade/raftd_test.py ${old}/bin/raftd)
     add_test(NAME upgrade.${release}-replica COMMAND ${PYTHON} -B
       ${CMAKE_CURRENT_SOURCE_DIR}/upgrade/replica_test.py $<TARGET_FILE:compat-5fd52e7f-replica>
       ${old}/bin/replica)
   endforeach()
-  add_custom_target(upgrade-programs DEPENDS ${built})
-  add_dependencies(upgrade-programs raftd raft-program compat-5fd52e7f-replica)
 endif()
 
 # ---- readers' C++, against today's exercise tests
@@ -133,7 +139,7 @@ foreach(solution ${solutions})
   compat_exercise(${my} ${folder})
 endforeach()
 
-foreach(release 94f2edb6 aea6053c)
+foreach(release 94f2edb6 aea6053c 80886f32)
   foreach(archive my plain)
     file(ARCHIVE_EXTRACT INPUT ${CMAKE_CURRENT_SOURCE_DIR}/${release}/${archive}.tar.xz
       DESTINATION ${CMAKE_CURRENT_BINARY_DIR}/${release})
@@ -154,6 +160,21 @@ foreach(folder
     11-store/06-renew-without-the-log 12-security/07-revoke-a-server
     13-performance/05-batch-the-reads)
   compat_exercise(${CMAKE_CURRENT_BINARY_DIR}/aea6053c/my ${folder})
+endforeach()
+
+# All of 80886f32's solutions take too long for every commit, so they are not in compat-programs.
+set(saved ${CMAKE_CURRENT_BINARY_DIR}/80886f32/my)
+file(GLOB folders RELATIVE ${saved} ${saved}/[0-9]*/*/*.h)
+list(TRANSFORM folders REPLACE "/[^/]*$" "")
+list(REMOVE_DUPLICATES folders)
+foreach(folder ${folders})
+  string(REGEX REPLACE "^0*([0-9]+)-[^/]*/0*([0-9]+)-.*" "\\1-\\2" number ${folder})
+  set(target saved-solution-${number})
+  frozen_program(${target} ${PROJECT_SOURCE_DIR}/exercises/${folder}/test.cpp)
+  target_include_directories(${target} BEFORE PRIVATE ${saved}/${folder})
+  target_link_libraries(${target} PRIVATE exercise-frame)
+  target_precompile_headers(${target} REUSE_FROM ${precompiled})
+  add_test(NAME compat.${target} COMMAND ${target})
 endforeach()
 
 function(compat_own_raft name folder)
@@ -178,7 +199,7 @@ foreach(level 1 2 3)
   add_test(NAME compat.own-raft-level-${level} COMMAND compat-own-raft-election --level ${level})
 endforeach()
 
-# ---- the plain programs of 94f2edb6 and aea6053c
+# ---- the plain programs of 94f2edb6, aea6053c and 80886f32
 
 # Much of the time for each of these programs would go into the standard headers.
 function(compile_as_plain target)
@@ -199,7 +220,7 @@ compile_as_plain(compat-plain-headers)
 function(compat_plain_interface version)
   set(target compat-plain-interface-${version})
   add_library(${target} OBJECT EXCLUDE_FROM_ALL
-    programs/plain_94f2edb6.cpp programs/plain_aea6053c.cpp)
+    programs/plain_94f2edb6.cpp programs/plain_aea6053c.cpp programs/plain_80886f32.cpp)
   target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR}/code/plain/${version})
   target_compile_definitions(${target} PRIVATE ${ARGN})
   compile_as_plain(${target})
@@ -251,4 +272,11 @@ if(TARGET plain-server-security) # which also needs OpenSSL
   endforeach()
   add_dependencies(compat-programs plain-server-security plain-client-security plain-server-final)
   compat_plain_test(aea6053c)
+
+  compat_plain_program(80886f32 server-final plain/final/server.cpp)
+  compat_plain_program(80886f32 client-security plain/security/client.cpp)
+  foreach(program server-final client-security)
+    target_link_libraries(compat-80886f32-${program} PRIVATE ssl crypto)
+  endforeach()
+  compat_plain_test(80886f32)
 endif()

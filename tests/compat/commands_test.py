@@ -72,7 +72,7 @@ RULES = {
 
 LEARN = ("test demo book play run shell matrix campaign zoo explore check trace coverage bench "
          "doctor clean serve bugs nodes wal database exercise grade simulate-members site package "
-         "refresh setup")
+         "refresh setup verify")
 
 
 class Commands(ProgramTest):

@@ -1,4 +1,7 @@
-"""A reader can mix the plain program's files of release aea6053c with today's in one folder."""
+"""A reader can mix the plain program's files of an earlier release with today's in one folder.
+
+    plain_sources_test.py RELEASE [unittest's options]
+"""
 
 import shutil
 import subprocess
@@ -16,6 +19,7 @@ sys.path.insert(0, str(ROOT / "exercises/tutor"))
 
 from extension import program_files  # noqa: E402
 
+RELEASE = sys.argv.pop(1)
 Files = dict[str, bytes]
 COMPILER = ["ccache", "g++"] if shutil.which("ccache") else ["g++"]
 
@@ -34,7 +38,7 @@ class MixedFolder(unittest.TestCase):
     def setUp(self) -> None:
         self.release = Path(self.enterContext(tempfile.TemporaryDirectory()))
         for name in ("plain", "my"):
-            with tarfile.open(HERE / f"aea6053c/{name}.tar.xz") as archive:
+            with tarfile.open(HERE / RELEASE / f"{name}.tar.xz") as archive:
                 archive.extractall(self.release)
 
     def old_and_new(self, version: str) -> tuple[Files, Files]:
@@ -51,7 +55,7 @@ class MixedFolder(unittest.TestCase):
     def saved_exercises(self) -> Iterator[tuple[Files, str, str]]:
         """The files, the version and the edited file of one exercise for each editable header."""
         found = {}
-        for folder in sorted(self.release.glob("my/[0-9]*/*")):
+        for folder in sorted(file.parent for file in self.release.glob("my/[0-9]*/*/raft.h")):
             path = ROOT / "exercises" / folder.parent.name / folder.name / "exercise.toml"
             exercise = tomllib.loads(path.read_text(encoding="utf-8"))
             found[exercise["extends"], exercise["file"]] = folder

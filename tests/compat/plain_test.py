@@ -29,8 +29,9 @@ WITHOUT_TLS = [version for version in CHAPTERS if version not in WITH_TLS]
 # The folder of stored files, the versions that open them, and those that run with old programs.
 # Chapter 11's version sends every kind of message, so it stands for the others without TLS.
 FOLDER, STORED, MIXED = {
-    "94f2edb6": ("plain-1", WITHOUT_TLS, WITHOUT_TLS),
-    "aea6053c": ("plain-2", list(CHAPTERS), ["store", *WITH_TLS]),
+    "94f2edb6": ("94f2edb6/plain-1", WITHOUT_TLS, WITHOUT_TLS),
+    "aea6053c": ("aea6053c/plain-2", list(CHAPTERS), ["store", *WITH_TLS]),
+    "80886f32": ("aea6053c/plain-2", ["final"], ["final"]),  # it added no format
 }[RELEASE]
 WITH_SESSIONS = [version for version in MIXED if CHAPTERS[version] >= 9]
 
@@ -51,7 +52,8 @@ def old_version(version):
 
 
 def old_server(version):
-    return OLD_PROGRAMS / f"compat-{RELEASE}-server-{old_version(version)}"
+    name = old_version(version) if RELEASE == "aea6053c" else version
+    return OLD_PROGRAMS / f"compat-{RELEASE}-server-{name}"
 
 
 def new_server(version):
@@ -98,7 +100,7 @@ class Files(unittest.TestCase):
     def test_each_version_opens_its_stored_files(self):
         for version in STORED:
             with self.subTest(version), make_cluster(version, new_server(version)) as cluster:
-                archive = HERE / RELEASE / FOLDER / f"{old_version(version)}.tar.xz"
+                archive = HERE / FOLDER / f"{old_version(version)}.tar.xz"
                 subprocess.run(["tar", "-xJf", archive], cwd=cluster.directory, check=True)
                 expected = json.loads((cluster.directory / "expected.json").read_bytes())
                 if version in WITH_TLS:

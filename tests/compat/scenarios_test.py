@@ -16,7 +16,13 @@ class Scenarios(ProgramTest):
         self.assertIn(f"{count} ok, 0 failed", self.raft("run", folder))
 
     def test_the_diagrams_of_the_plain_program_pass(self) -> None:
-        subprocess.run(["tar", "-xJf", HERE / "94f2edb6/diagrams.tar.xz"], cwd=self.folder,
+        self.check_diagrams("94f2edb6")
+
+    def test_the_diagrams_of_80886f32_pass(self) -> None:
+        self.check_diagrams("80886f32")
+
+    def check_diagrams(self, release: str) -> None:
+        subprocess.run(["tar", "-xJf", HERE / release / "diagrams.tar.xz"], cwd=self.folder,
                        check=True)
         count = len(list(self.folder.rglob("*.raft")))
         self.assertIn(f"{count} ok, 0 failed", self.raft("run", "diagrams"))
