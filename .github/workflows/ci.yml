@@ -4,7 +4,7 @@ on:
   push:
     branches: ["**"]
   pull_request:
-  workflow_call: # release.yml
+  workflow_call: # weekly.yml
     inputs:
       groups:
         description: The groups of test areas to run, as a JSON list, instead of the commit's own
@@ -15,11 +15,15 @@ permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.workflow }}-${{ github.ref }} # a push must not cancel the weekly run
   cancel-in-progress: true
 
 jobs:
   test:
+    # A branch of this repository has already been tested when it was pushed.
+    if: >-
+      github.event_name != 'pull_request' ||
+      github.event.pull_request.head.repo.full_name != github.repository
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     strategy:
@@ -35,9 +39,10 @@ jobs:
         RAFT_LINT_CACHE: /cache/lint
       # --init reaps the processes that tests kill, and Chromium needs shared memory. LeakSanitizer
       # uses ptrace. Two storage tests mount a tmpfs, which takes SYS_ADMIN and no AppArmor profile;
-      # otherwise they are skipped, and a skip fails the run.
+      # otherwise they are skipped, and a skip fails the run. The checkpoints run programs in
+      # memory, which Docker's /dev/shm forbids, so they get /ram.
       options: >-
-        --init --shm-size=1g --cap-add=SYS_PTRACE
+        --init --shm-size=1g --tmpfs=/ram:exec --cap-add=SYS_PTRACE
         --cap-add=SYS_ADMIN --security-opt=apparmor=unconfined
     steps:
       - name: Install Git
@@ -65,81 +70,3 @@ jobs:
         with:
           name: logs${{ matrix.group }}
           path: build/logs
-
-  no-root: # ./learn as an ordinary user, with only micromamba
-    runs-on: ubuntu-24.04
-    timeout-minutes: 180
-    container:
-      image: debian:bookworm
-      env:
-        LANG: C.UTF-8
-      # The minimal root needs mounts.
-      options: --init --cap-add=SYS_ADMIN --security-opt=apparmor=unconfined
-    steps:
-      - run: >-
-          apt-get update &&
-          apt-get install -y --no-install-recommends ca-certificates debootstrap git
-      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with:
-          persist-credentials: false
-      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
-        with:
-          init-shell: none
-      - run: tests/portability/no_root.sh
-
-  archives:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 180
-    container:
-      image: debian:bookworm
-      env:
-        LANG: C.UTF-8
-      # The minimal root needs mounts.
-      options: --init --cap-add=SYS_ADMIN --security-opt=apparmor=unconfined
-    steps:
-      - run: >-
-          apt-get update &&
-          apt-get install -y --no-install-recommends ca-certificates debootstrap git qemu-user
-      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with:
-          persist-credentials: false
-      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
-        with:
-          init-shell: none
-      - run: ./learn package archives
-      - run: ./learn nodes # builds the native raft, for comparing traces
-      - run: tests/portability/archive.sh
-      - run: tests/portability/libcxx.sh
-      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
-        with:
-          name: release-archives # release.yml publishes them
-          path: build/packages/*.tar.gz
-          if-no-files-found: error
-
-  macos:
-    runs-on: macos-15
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with:
-          persist-credentials: false
-      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
-        with:
-          init-shell: none
-      - run: .ci/macos
-
-  macos-archive:
-    needs: archives
-    runs-on: macos-15
-    timeout-minutes: 20
-    steps:
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with:
-          persist-credentials: false
-      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
-        with:
-          name: release-archives
-          path: build/packages
-      - run: .ci/macos archive build/packages

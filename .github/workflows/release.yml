@@ -20,9 +20,7 @@ jobs:
 
   test:
     needs: version
-    uses: ./.github/workflows/ci.yml
-    with:
-      groups: "[1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15]" # all of tests/runner/tiers.toml
+    uses: ./.github/workflows/weekly.yml
 
   packages:
     needs: version

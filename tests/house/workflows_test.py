@@ -45,12 +45,25 @@ class Workflows(unittest.TestCase):
             called.add(arguments[0] if program == "./learn" else program)
         self.assertLessEqual({".ci/run", ".ci/release", "site", "package"}, called)
 
-    def test_a_release_waits_for_every_group_of_test_areas(self):
+    def test_the_weekly_run_and_a_release_cover_every_group_of_test_areas(self):
         areas = tomllib.loads((ROOT / "tests/runner/tiers.toml").read_text(encoding="utf-8"))
         groups = {area["rotation"] for area in areas.values() if "rotation" in area}
-        self.assertCountEqual(yaml.safe_load(JOBS["release.yml (test)"]["with"]["groups"]), groups)
+        self.assertCountEqual(yaml.safe_load(JOBS["weekly.yml (test)"]["with"]["groups"]), groups)
         self.assertIn("inputs.groups", JOBS["ci.yml (test)"]["strategy"]["matrix"]["group"])
         self.assertIn("test", JOBS["release.yml (publish)"]["needs"])
+        self.assertEqual(JOBS["release.yml (test)"]["uses"], "./.github/workflows/weekly.yml")
+        triggers = WORKFLOWS["weekly.yml"][True]  # YAML reads the key "on" as true
+        self.assertCountEqual(triggers, ["schedule", "workflow_dispatch", "workflow_call"])
+
+    def test_a_push_runs_one_job_which_its_pull_request_does_not_repeat(self):
+        self.assertEqual(list(WORKFLOWS["ci.yml"]["jobs"]), ["test"])
+        self.assertIn("head.repo.full_name != github.repository", JOBS["ci.yml (test)"]["if"])
+
+    def test_the_containers_let_the_checkpoints_run_in_memory(self):
+        option = "--tmpfs=/ram:exec"
+        self.assertIn(option, JOBS["ci.yml (test)"]["container"]["options"].split())
+        for name in (".devcontainer/devcontainer.json", "tests/plain/checkpoints_test.py"):
+            self.assertIn(option, (ROOT / name).read_text(encoding="utf-8"), name)
 
     def test_no_expression_is_pasted_into_a_shell_line(self):
         self.assertEqual([line for line in LINES if "${{" in line], [])

@@ -106,11 +106,14 @@ def follow(page, program, run_checkpoint, max_listings=MAX_LISTINGS):
 def ram_disk() -> Path | None:
     """On a busy disk, a sync can outlast the election timeout and depose a checkpoint's leader.
 
-    Returns None if programs can't be built and run in memory, as in many containers.
+    Returns None if programs can't be built and run in memory.
     """
-    path = Path("/dev/shm")
-    usable = os.access(path, os.W_OK) and not os.statvfs(path).f_flag & os.ST_NOEXEC
-    return path if usable else None
+    for path in ("/dev/shm", "/ram"):
+        if os.access(path, os.W_OK) and not os.statvfs(path).f_flag & os.ST_NOEXEC:
+            return Path(path)
+    print("Programs cannot run in /dev/shm, so a busy disk can make this test fail. "
+          "In Docker, add the option --tmpfs=/ram:exec.")
+    return None
 
 
 def reader_folder(root: Path, chapter: int) -> Path:

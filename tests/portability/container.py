@@ -24,7 +24,7 @@ REPOSITORY = Path(__file__).resolve().parents[2]
 WORKSPACE = "/workspaces/raft"
 LIFECYCLE = ("onCreateCommand", "updateContentCommand", "postCreateCommand")
 # These matter only to an editor or a container engine.
-IGNORED = ("name", "init", "forwardPorts", "portsAttributes", "customizations")
+IGNORED = ("name", "init", "runArgs", "forwardPorts", "portsAttributes", "customizations")
 
 
 @dataclass(frozen=True)
