@@ -7,20 +7,18 @@
 #include <deque>
 #include <iterator>
 #include <map>
-#include <nlohmann/json.hpp>
+#include <optional>
 
 #include "bugs/bugs.h"
 #include "scenario/scenario_tokens.h"
 #include "scenario/why_it_broke.h"
 #include "text/lines.h"
-#include "trace/json_lines.h"
+#include "tutor/event_condition.h"
 #include "tutor/hunt.h"
 #include "tutor/words.h"
 
 namespace raft::tutor {
 namespace {
-
-using Json = nlohmann::ordered_json;
 
 // These would hide violations, or change the size of the cluster that a task prescribes.
 constexpr auto forbidden_in_tasks =
@@ -153,53 +151,6 @@ std::vector<trace::Expectation> answers_in(const Trace& trace, const Task& task)
   return answers;
 }
 
-bool value_matches(const Json& value, const Json& wanted) {
-  if (wanted.is_array() && value.is_array()) {
-    return std::all_of(wanted.begin(), wanted.end(), [&](const Json& one) {
-      return std::any_of(value.begin(), value.end(),
-                         [&](const Json& element) { return value_matches(element, one); });
-    });
-  }
-  if (wanted.is_array()) return std::find(wanted.begin(), wanted.end(), value) != wanted.end();
-  if (!wanted.is_object()) return value == wanted;
-  if (value.is_number()) {
-    return !(wanted.contains("min") && value < wanted["min"]) &&
-           !(wanted.contains("max") && wanted["max"] < value);
-  }
-  for (auto field = wanted.begin(); field != wanted.end(); ++field) {
-    if (!value.contains(field.key()) || !value_matches(value[field.key()], *field)) return false;
-  }
-  return true;
-}
-
-// An empty pattern matches no event.
-bool is_like(const TraceEvent& event, const EventPattern& pattern) {
-  if (pattern.empty()) return false;
-  for (const auto& [name, value] : pattern) {  // rules out most events without serializing them
-    if (name == "kind" && !value.contains(kind_name(event.what))) return false;
-  }
-  const Json line = Json::parse(to_json(event));
-  return std::ranges::all_of(pattern, [&](const auto& field) {
-    return line.contains(field.first) &&
-           value_matches(line[field.first], Json::parse(field.second));
-  });
-}
-
-bool happened(const Trace& trace, const Condition& condition) {
-  std::size_t count = 0;
-  ServerSet servers;
-  bool counting = condition.after.empty();
-  for (const TraceEvent& event : trace.events) {
-    if (counting && is_like(event, condition.fields) && !is_like(event, condition.except)) {
-      ++count;
-      if (event.server) servers.add(*event.server);
-    }
-    counting = counting ? !is_like(event, condition.until) : is_like(event, condition.after);
-  }
-  if (condition.times == 0) return condition.on == 0 ? count == 0 : servers.size() < condition.on;
-  return count >= condition.times && servers.size() >= condition.on;
-}
-
 // Follows a trace, and notices a read that misses a write applied before the read began.
 class StaleReadDetector {
  public:
@@ -269,11 +220,17 @@ Remark weighed(const Condition& condition, const trace::Expectation& answer) {
   return remark;
 }
 
-Remark weighed_length(const Condition& condition, std::size_t used) {
-  Remark remark = mark(condition, used <= condition.statements);
-  if (used > condition.statements)
-    remark.under.push_back(fmt::format("found: {} statements", used));
-  return remark;
+// What was found instead, if a condition other than `expect` is not met.
+std::optional<std::string> find_mismatch(const Condition& condition, const ReadersFile& mine,
+                                         const Trace& trace) {
+  if (condition.statements > 0) {
+    const std::size_t used = length(mine.text);
+    if (used <= condition.statements) return std::nullopt;
+    return fmt::format("{} statements", used);
+  }
+  if (!condition.stale_read) return event_mismatch(trace, condition);
+  if (has_stale_read(trace)) return std::nullopt;
+  return "no read that must be up to date returns an overwritten value";
 }
 
 Verdict weighed(const ReadersFile& mine, const Task& task, const Trace& trace,
@@ -281,11 +238,13 @@ Verdict weighed(const ReadersFile& mine, const Task& task, const Trace& trace,
   Verdict verdict;
   auto answer = answers.begin();
   for (const Condition& condition : task.conditions) {
-    verdict.remarks.push_back(!condition.expect.empty() ? weighed(condition, *answer++)
-                              : condition.statements > 0
-                                  ? weighed_length(condition, length(mine.text))
-                              : condition.stale_read ? mark(condition, has_stale_read(trace))
-                                                     : mark(condition, happened(trace, condition)));
+    if (!condition.expect.empty()) {
+      verdict.remarks.push_back(weighed(condition, *answer++));
+      continue;
+    }
+    const auto found = find_mismatch(condition, mine, trace);
+    verdict.remarks.push_back(mark(condition, !found));
+    if (found) verdict.remarks.back().under.push_back("found: " + *found);
   }
   verdict.solved = std::ranges::none_of(
       verdict.remarks, [](const Remark& remark) { return remark.kind == Remark::Kind::wrong; });
@@ -317,14 +276,19 @@ Verdict judged(const ReadersFile& mine, const Task& task) {
   if (std::string refused = too_long(*scenario); !refused.empty()) return not_yet(refused);
   const ScenarioRun run = run_scenario(*scenario);
   if (broke(run)) return {.remarks = told(run, mine)};
-  if (const auto own = up_to(lines, run.failures()); !own.empty()) return {.remarks = told(own)};
+  const std::vector<Remark> errors = told(up_to(lines, run.failures()));
   const auto answers = answers_in(run.stage().trace(), task);
   const auto asked = std::ranges::count_if(
       task.conditions, [](const Condition& condition) { return !condition.expect.empty(); });
   if (std::ssize(answers) < asked) {
+    if (!errors.empty()) return {.remarks = errors};
     return not_yet("Your scenario stops before its last statement:", told(run, mine));
   }
-  return weighed(mine, task, run.stage().trace(), answers);
+  // The checklist often explains why one of the reader's own expectations failed.
+  Verdict verdict = weighed(mine, task, run.stage().trace(), answers);
+  verdict.remarks.insert(verdict.remarks.begin(), errors.begin(), errors.end());
+  verdict.solved = verdict.solved && errors.empty();
+  return verdict;
 }
 
 Verdict judged_hunt(const ReadersFile& mine, const Task& task, std::string_view bug) {

@@ -43,6 +43,36 @@ TEST(ATask, SaysWhatWasFoundInThePlaceOfWhatWasAsked) {
   EXPECT_EQ(verdict.remarks[3].under.at(0), "found: 5 statements");
 }
 
+TEST(ATask, ShowsTheChecklistAfterTheReadersFailedExpectation) {
+  const Task task{.node = "safety", .conditions = {lead.conditions[0]}};
+  const Verdict verdict = judged(
+      {.text = "node safety\ntimeout S1\ndeliver all\nexpect violation \"Election Safety\"\n"},
+      task);
+  EXPECT_FALSE(verdict.solved);
+  ASSERT_EQ(verdict.remarks.size(), 2);
+  EXPECT_THAT(verdict.remarks[0].says, HasSubstr("every invariant holds"));
+  EXPECT_EQ(verdict.remarks[1].kind, Remark::Kind::right);
+}
+
+TEST(ATask, ExplainsEveryKindOfFailedCondition) {
+  const auto found = [](const Condition& condition) {
+    const Verdict verdict = judged({.text = "servers 3\nnode safety\ntimeout S1\ndeliver S1->S2\n"},
+                                   {.node = "safety", .conditions = {condition}});
+    return verdict.remarks.at(0).under.at(0);
+  };
+  const EventPattern vote{{"kind", R"("voted")"}};
+  const EventPattern crash{{"kind", R"("crashed")"}};
+  EXPECT_EQ(found({.fields = crash}), "found: this never happens");
+  EXPECT_EQ(found({.fields = vote, .times = 3}), "found: this happens only 2 times, on S1 S2");
+  EXPECT_EQ(found({.fields = vote, .on = 3}), "found: this happens only on S1 S2");
+  EXPECT_EQ(found({.fields = {vote[0], {"server", R"("S3")"}}}),
+            "found: this happens only on S1 S2");
+  EXPECT_THAT(found({.fields = vote, .after = crash}), HasSubstr("too early or too late"));
+  EXPECT_THAT(found({.fields = vote, .times = 0}), HasSubstr("ms, S1 votes for itself in term 1"));
+  EXPECT_THAT(found({.fields = vote, .times = 0, .on = 2}), StartsWith("found: 2 servers (S1 S2)"));
+  EXPECT_THAT(found({.stale_read = true}), StartsWith("found: no read"));
+}
+
 TEST(ATask, RunsOnItsNodeAndNoOther) {
   EXPECT_THAT(led("servers 3\nnode raft\n").remarks[0].says, HasSubstr("'node safety'"));
   EXPECT_EQ(led("servers 3\nnode  safety # so\n").remarks.size(), 4);

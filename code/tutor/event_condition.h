@@ -1,0 +1,16 @@
+#pragma once
+/// @file
+/// Checks an exercise's `happened` and `never` conditions against a trace.
+
+#include <optional>
+#include <string>
+
+#include "trace/event.h"
+#include "tutor/task.h"
+
+namespace raft::tutor {
+
+/// Returns what the trace shows instead, or nothing if it meets the condition.
+std::optional<std::string> event_mismatch(const Trace& trace, const Condition& condition);
+
+}  // namespace raft::tutor
