@@ -57,9 +57,8 @@ export class ChallengePanel {
     const { solved, remarks } = this.grade(this.current.exercise, text);
     const goals = remarks.filter(({ kind }) => kind in marks);
     const met = goals.filter(({ kind }) => kind === 'right').length;
-    const progress = goals.length > 0
-      ? `${met} of ${goals.length} conditions are met.`
-      : remarks.map(({ says }) => says).join(' ');
+    const errors = remarks.filter(({ kind }) => !(kind in marks)).map(({ says }) => says);
+    const progress = errors.join(' ') || `${met} of ${goals.length} conditions are met.`;
     this.solved = solved;
     say(this.status, solved ? 'Solved!' : progress);
     this.goals.replaceChildren(...goals.map(({ kind, says }) => {
