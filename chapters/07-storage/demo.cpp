@@ -42,12 +42,17 @@ std::string file_of(const Stage& stage, ServerId server) {
   return disk.read(data_file_of(server)).value_or("");
 }
 
-// Shortens a long record, and puts a question mark for each byte that can't be printed.
-std::string printable(std::string_view record) {
-  constexpr std::size_t width = 52;
-  std::string text(record);
-  if (text.size() > width)
-    text = text.substr(0, width / 2) + "..." + text.substr(text.size() - width / 2);
+// Leaves out all but the last entry of a long record. It cuts only between entries, so that an
+// intact record doesn't look torn.
+std::string shortened(std::string_view record) {
+  constexpr std::size_t width = 55;
+  const std::size_t first = record.find(" entry "), last = record.rfind(" entry ");
+  if (record.size() <= width || first == last) return std::string(record);
+  return fmt::format("{} [...]{}", record.substr(0, first), record.substr(last));
+}
+
+// Puts a question mark for each byte that can't be printed.
+std::string printable(std::string text) {
   for (char& byte : text) {
     if (byte < ' ' || byte > '~') byte = '?';
   }
@@ -59,7 +64,7 @@ Table records_up_to(std::string_view file, std::size_t last, std::string_view no
   const std::vector<std::string_view> lines = lines_of(file);
   Table table{"line", "checksum and payload"};
   for (std::size_t line = last > 2 ? last - 2 : 1; line <= std::min(last, lines.size()); ++line) {
-    table.add({to_string(line), printable(lines[line - 1])});
+    table.add({to_string(line), printable(shortened(lines[line - 1]))});
   }
   table.mark_row(note);
   return table;
@@ -243,7 +248,8 @@ void power_failures(Scene& scene) {
   const Outcome unsynced = measure("append, no sync", "sync-record");
   const Outcome synced = measure("append and sync", "");
   if (const std::string& file = synced.torn_file; !file.empty()) {
-    scene.show(records_up_to(file, lines_of(file).size(), "torn here"), "The end of one file");
+    scene.show(records_up_to(file, lines_of(file).size(), "torn here"),
+               "The end of one file, with [...] for a record's earlier entries");
   }
   scene.show(table, "The totals of 20 runs");
   scene.verdict(Finding::broken, *unsynced.run, unsynced.recovered < unsynced.confirmed,

@@ -86,9 +86,10 @@ void catch_up(Scene& scene) {
   require(stage, needed <= discarded, "S1 discards the entries that S3 has missed");
   scene.say(
       fmt::format("Now the servers take a snapshot every five entries. S3 crashes and misses 13 "
-                  "commands. It needs index {} next, but the leader has discarded its log up to "
-                  "index {}. Below, time runs downward, and #{} means that index.",
-                  needed.value, discarded.value, discarded.value));
+                  "commands. It needs index {0} next, but the leader has discarded its log up to "
+                  "index {1}. Below, time runs downward. \"rejected #{1}\" means that S3 is "
+                  "missing index {1}, so it can't append the entry after it.",
+                  needed.value, discarded.value));
   scene.ask("S3 restarts. What can the leader send it?");
 
   stage.caption("S3 restarts, and needs entries that the leader has discarded.");
@@ -96,7 +97,8 @@ void catch_up(Scene& scene) {
   stage.restart(S3);
   const auto has_caught_up = [&] { return stage.applied(S3) == stage.applied(S1); };
   require(stage, advance_until(stage, has_caught_up, 1s), "S3 catches up within a second");
-  scene.show_messages(stage, seen, "snapshot", "the whole state, in one message");
+  const std::string size = fmt::format("{} bytes", stage.view(S1).snapshot->size);
+  scene.show_messages(stage, seen, size, "the whole state, in one message");
   scene.verdict(Finding::works, stage, stage.store(S3) == stage.store(S1),
                 "S3 has the leader's state, without receiving the discarded entries");
 }

@@ -171,9 +171,11 @@ void leases(Scene& scene) {
                 "B gets the lock after A's lease expires");
 
   scene.show(renew_late("compare-renewals", wait_for_the_deadline),
-             "If A is alive, it must keep the lock, even when it renews at the last moment");
+             "If A is alive, it must keep the lock. Here it renews at the last moment. The rule "
+             "compare-renewals ignores an expiry if a renewal was applied first");
   scene.show(renew_late("restart-timers", wait_out_an_outage),
-             "Or when it renews after ten seconds without a leader");
+             "Here A renews after ten seconds without a leader. The rule restart-timers makes a "
+             "new leader give every lease its full time again");
 }
 
 // ---- Fencing tokens

@@ -179,6 +179,20 @@ Schedule shrink_figure_8(Scene& scene, const Schedule& original) {
 
 // ---- The regression test
 
+// The entry that another server had committed at the same index, unless it has restarted since.
+EntryMark first_commit(const Stage& stage, const EntryMark& second) {
+  const Log& log = *stage.view(second.server).log;
+  if (!log.contains(second.index)) return {};
+  for (const ServerId server : stage.servers()) {
+    const View view = stage.view(server);
+    const bool committed = view.commit_index >= second.index && view.log->contains(second.index);
+    if (committed && (*view.log)[second.index].term != log[second.index].term) {
+      return {server, second.index, "the first commit"};
+    }
+  }
+  return {};
+}
+
 void restore_the_rule(Scene& scene, const Schedule& schedule) {
   scene.say(
       "The shrunk schedule is now a regression test. We repeat it in the book's simulator, which "
@@ -187,8 +201,8 @@ void restore_the_rule(Scene& scene, const Schedule& schedule) {
   const Stage without = simulate(schedule, commit_check);
   require(without, without.violation().has_value(), "the simulator finds the violation too");
   const ServerId server = *without.violation()->server;
-  scene.show_logs(without, "Without the commit check",
-                  {server, without.view(server).commit_index, "the second commit"});
+  const EntryMark second{server, without.view(server).commit_index, "the second commit"};
+  scene.show_logs(without, "Without the commit check", first_commit(without, second), second);
   scene.verdict(Finding::broken, without, violates(without, "State Machine Safety"),
                 "two different entries are committed at one index");
   const Stage with = simulate(schedule, "");

@@ -42,7 +42,9 @@ class TraceRecorder {
     for (const Occurrence& occurrence : occurrences) {
       std::visit([&](const auto& what) { record(id, what); }, occurrence);
     }
-    if (save.needed()) record(id, trace::Saved{save.term_and_vote, save.log_from});
+    trace::Saved saved{save.term_and_vote, save.log_from};
+    if (save.snapshot) saved.log_start = mirror.log().start();
+    if (save.needed()) record(id, saved);
     for (LogIndex& index = applied_[id]; index.value < server.last_applied;) {
       index = index.next();
       if (!mirror.log().contains(index) || mirror.log()[index].kind != EntryKind::command) continue;

@@ -87,6 +87,12 @@ class Scenes(DemoTest):
                       "                                         ^^^^^^^^^ Ada is missing\n"
                       "BROKEN: ", self.raft("demo", 4))
 
+    def test_a_replay_records_that_an_installed_snapshot_is_on_disk(self):
+        self.raft("demo", 12, "--trace", "run.jsonl")
+        replay = (self.folder / "run.jsonl").read_text(encoding="utf-8")
+        saved = re.findall(r'"(S\d)","kind":"saved".*"log_start":100\b', replay)
+        self.assertEqual(saved, ["S2", "S1"])
+
     def test_no_other_traffic_hides_bobs_entry_in_the_first_replay(self):
         self.raft("demo", 6, "--trace", "run.jsonl")
         replay = (self.folder / "run.jsonl").read_text(encoding="utf-8")

@@ -85,7 +85,7 @@ std::string Table::text(const Screen& screen) const {
   return text;
 }
 
-Table log_grid(const Stage& stage, const EntryMark& mark) {
+Table log_grid(const Stage& stage, std::initializer_list<EntryMark> marks) {
   LogIndex last;
   for (const ServerId server : stage.servers()) {
     last = std::max(last, stage.view(server).log->last_index());
@@ -105,7 +105,10 @@ Table log_grid(const Stage& stage, const EntryMark& mark) {
       row.push_back(view.log->contains(index) ? grid_cell((*view.log)[index]) : "compacted");
     }
     grid.add_row(std::move(row));
-    if (server == mark.server) grid.mark_cell(first_column + mark.index.value - 1, mark.note);
+    for (const EntryMark& mark : marks) {
+      if (server != mark.server || mark.note.empty()) continue;
+      grid.mark_cell(first_column + mark.index.value - 1, mark.note);
+    }
   }
   return grid;
 }

@@ -48,7 +48,8 @@ struct EntryMark {
 };
 
 /// Each server's role, term, commit index and log, with one column per index. For short logs.
-Table log_grid(const Stage& stage, const EntryMark& mark = {});
+/// A server can have one mark.
+Table log_grid(const Stage& stage, std::initializer_list<EntryMark> marks = {});
 
 /// The run after its first `seen` events, with one column per server. Only the end of a long run
 /// is shown. `note` points at the first place that says `marked`.

@@ -74,9 +74,10 @@ void Scene::show(const Table& table, std::string_view title) {
   fmt::print("{}", table.text(tell_.screen()));
 }
 
-void Scene::show_logs(const Stage& stage, std::string_view title, const EntryMark& mark) {
+void Scene::show_logs(const Stage& stage, std::string_view title, const EntryMark& mark,
+                      const EntryMark& second_mark) {
   const std::string owner = reader_program() ? fmt::format(" ({})", whose_code(stage.trace())) : "";
-  show(log_grid(stage, mark), std::string(title) + owner);
+  show(log_grid(stage, {mark, second_mark}), std::string(title) + owner);
 }
 
 void Scene::show_messages(const Stage& stage, std::size_t seen, std::string_view marked,

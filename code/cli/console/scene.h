@@ -38,7 +38,8 @@ class Scene {
   /// A table, under a title if there is one.
   void show(const Table& table, std::string_view title = "");
   /// The servers' logs. With --mine, the title also says whose code ran.
-  void show_logs(const Stage& stage, std::string_view title, const EntryMark& mark = {});
+  void show_logs(const Stage& stage, std::string_view title, const EntryMark& mark = {},
+                 const EntryMark& second_mark = {});
   /// See message_table().
   void show_messages(const Stage& stage, std::size_t seen, std::string_view marked,
                      std::string_view note);
