@@ -10,6 +10,9 @@ else()
   find_package(raft 0.1 REQUIRED COMPONENTS core server simulation tools)
 endif()
 
+# Readers copy these programs, so they must not ignore a failure.
+add_compile_options(-Werror=unused-result)
+
 add_executable(three-servers three_servers.cpp)
 target_link_libraries(three-servers PRIVATE raft::core)
 add_test(NAME three-servers COMMAND three-servers)

@@ -14,9 +14,13 @@ int main() {
   raft::ScenarioRun run(*scenario);
   run.finish();
 
+  const auto node = raft::find_node_type("raft");
+  if (!node) {
+    std::cerr << node.error() << "\n";
+    return 1;
+  }
   const auto all_go_on = [](const raft::CampaignResult&) { return true; };
-  const auto campaign =
-      raft::run_campaign({.node = *raft::find_node_type("raft"), .seeds = 3, .jobs = 2}, all_go_on);
+  const auto campaign = raft::run_campaign({.node = *node, .seeds = 3, .jobs = 2}, all_go_on);
 
   std::cout << (run.passed() ? "S1 leads" : "S1 does not lead") << ", "
             << (campaign.failed ? "a drawn run failed" : "three drawn runs are fine") << "\n";

@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <optional>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -23,14 +24,29 @@ void expect(bool holds, const std::string& what) {
   if (!holds) std::exit(1);
 }
 
+[[noreturn]] void fail(const std::string& message) {
+  std::fprintf(stderr, "%s\n", message.c_str());
+  std::exit(1);
+}
+
+raft::storage::FileDisk open_disk(const std::string& directory) {
+  auto disk = raft::storage::FileDisk::open(directory);
+  if (!disk) fail(disk.error().text);
+  return std::move(*disk);
+}
+
+Server start_server(const raft::storage::FileDisk& disk) {
+  auto server = Server::start({.voters = raft::ServerSet::first(1)}, disk,
+                              {.owner = {.cluster = 1, .member = 1}, .segment_size = 1 << 20});
+  if (!server) fail(to_string(server.error()));
+  return std::move(*server);
+}
+
 // What a process does around a server: it performs disk operations and says how they ended.
 class Process {
  public:
   explicit Process(const std::string& directory)
-      : disk_(raft::storage::FileDisk::open(directory).value()),
-        server_(Server::start({.voters = raft::ServerSet::first(1)}, disk_,
-                              {.owner = {.cluster = 1, .member = 1}, .segment_size = 1 << 20})
-                    .value()) {}
+      : disk_(open_disk(directory)), server_(start_server(disk_)) {}
 
   /// What the state machine says of the command; nothing if the server does not lead yet.
   std::optional<std::string> execute(const std::string& command) {
@@ -40,11 +56,14 @@ class Process {
         if (const auto* executed = std::get_if<raft::Executed>(&reply.outcome)) {
           return executed->result;
         }
+        // A retry could apply this command twice.
+        if (std::holds_alternative<raft::Unknown>(reply.outcome)) {
+          fail("the outcome of " + command + " is unknown");
+        }
         return std::nullopt;
       }
     }
-    expect(false, server_.stopped()->text);
-    return std::nullopt;
+    fail(server_.stopped()->text);
   }
 
  private:

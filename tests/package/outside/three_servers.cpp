@@ -8,6 +8,7 @@
 #include <iostream>
 #include <map>
 #include <string>
+#include <variant>
 #include <vector>
 
 namespace {
@@ -37,7 +38,7 @@ class Cluster {
   void tick_until(const std::string& what, Condition holds) {
     int ticks = 0;
     for (; !holds(); ++ticks) {
-      if (ticks == 60'000) fail(what);
+      if (ticks == 60'000) fail("timed out waiting for " + what);
       tick();
     }
     std::cout << what << ", after " << ticks << " ms\n";
@@ -51,8 +52,13 @@ class Cluster {
   }
 
   void propose(const std::string& command) {
+    Server* const server = leader();
+    if (!server) fail("there is no leader to propose " + command);
     const raft::Command one{command};
-    step(*leader(), raft::Propose{{&one, 1}});
+    step(*server, raft::Propose{{&one, 1}});
+    if (!std::holds_alternative<raft::Accepted>(server->effects.answer)) {
+      fail("the leader rejected " + command);
+    }
   }
 
   bool all_have_done(const std::vector<std::string>& commands) const {
@@ -66,13 +72,15 @@ class Cluster {
   void restart(Server& server) {
     server.node = raft::Raft(setup(server.node.me));
     server.done.clear();
+    if (!server.node.restore(server.disk, server.effects)) {
+      fail("the saved state is corrupt, so the server must not restart");
+    }
     server.runs = true;
-    server.node.restore(server.disk, server.effects);
     perform(server);
   }
 
   [[noreturn]] static void fail(const std::string& what) {
-    std::cout << "never: " << what << "\n";
+    std::cerr << what << "\n";
     std::exit(1);
   }
 
