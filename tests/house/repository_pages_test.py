@@ -112,6 +112,20 @@ class RepositoryPages(unittest.TestCase):
         listed = [file for file, _ in links(CONTENTS) if file in [*CHAPTERS, CONCLUSION]]
         self.assertEqual(listed, [*CHAPTERS, CONCLUSION])
 
+    def test_the_library_page_and_its_examples_use_only_the_public_headers(self):
+        page = ROOT / "docs/library.md"
+        text = page.read_text(encoding="utf-8")
+        header = re.compile(r"\braft/([\w/]+\.h)\b")
+        public = set(header.findall(re.search(r"(?s)\n## The public API\n.*?\n## ", text)[0]))
+        self.assertEqual([name for name in public if not (ROOT / "code" / name).exists()], [])
+        linked = [file for file, _ in links(page) if file.suffix == ".cpp"]
+        self.assertTrue(linked)
+        for file in (page, *linked, *ROOT.glob("examples/*/*.cpp")):
+            with self.subTest(file.name):
+                used = set(header.findall(file.read_text(encoding="utf-8")))
+                self.assertTrue(used)
+                self.assertEqual(used - public, set(), "list these under 'The public API'")
+
     def test_each_chapter_ends_with_links_to_the_next_and_to_its_material(self):
         for chapter, following in zip(CHAPTERS, [*CHAPTERS[1:], CONCLUSION]):
             after, program, demo, exercises, _ = (file for file, _ in links(chapter)[-5:])
