@@ -205,8 +205,8 @@ class Exercise:
                   "solution": self.solution.read_text(encoding="utf-8")}
         if (self.folder / "old-questions.txt").exists():
             facts["old_sheet"] = self.text("old-questions.txt")
-        if self.test:
-            facts["shown"] = "the picture"
+        if self.kind == "read":  # the page may show a listing or a table, and no run
+            facts["shown"] = "the expected answer"
         if self.kind == "break" and self.test:
             facts["run"] = self.text("run.txt")
         elif self.kind == "break":
