@@ -133,6 +133,11 @@ void check_quorum_contact(const Step& step) {
     const std::uint64_t time = timing.election_timeout_min - 1;
     if (!is_quorum_of(step.members, in_contact(step, time))) return;
     step.fault(Obligation::keep_leading, [&] {
+      const std::uint64_t elapsed = step.history.now - step.history.in_term.leading_since;
+      if (elapsed < time) {
+        return "It stepped down only " + ms_text(elapsed) + " after its election, before its " +
+               "followers had an election timeout in which to respond.";
+      }
       return "It stepped down, although in the last " + ms_text(time) + " it has been in " +
              "contact with " + to_string(in_contact(step, time)) + ". " + step.voters_text();
     });
