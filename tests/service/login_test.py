@@ -4,7 +4,6 @@
     login_test.py RAFTD [TEST]
 """
 
-import contextlib
 import os
 import socket
 import sys
@@ -16,6 +15,7 @@ from cluster import PATIENCE, wait_until
 from grpc_client import Client, RequestFailed, Stream
 from grpc_cluster import GrpcCluster
 from light_client import field
+from scrape import Scrape
 from single_member import post, read_all
 
 RAFTD = os.path.abspath(sys.argv[1])
@@ -94,6 +94,19 @@ class AbandonedCalls(LoginTest):
         fields = Path(f"/proc/{self.member.process.pid}/stat").read_text(encoding="ascii").split()
         return int(fields[13]) + int(fields[14])
 
+    def wait_until_queued(self, name: str, total: int) -> None:
+        """Returns when the first `total` of these calls have reached the password queue.
+
+        gRPC dispatches on several threads, and dozens of calls can overtake one that is preempted.
+        """
+        def count(stage: str) -> float:
+            return Scrape(self.member).sum(f"grpc_server_{stage}_total", grpc_method=name)
+
+        wait_until(lambda: count("started") == total)
+        # During a whole hash, each of those threads gets a turn, whatever the machine's load.
+        handled = count("handled")
+        wait_until(lambda: count("handled") >= handled + 2)
+
     def assert_skipped(self, name: str) -> None:
         """Cancels a long queue of these calls. The next one must not have to wait for them."""
         def cost_of_next_call() -> int:
@@ -102,8 +115,8 @@ class AbandonedCalls(LoginTest):
             return self.cpu_ticks() - start
 
         one_hash = cost_of_next_call()
-        calls = [self.client.start(name, name="root", password="secret") for _ in range(60)]
-        wait_until(lambda: any(call.done() for call in calls))
+        calls = [self.client.start(name, name="root", password="secret") for _ in range(90)]
+        self.wait_until_queued(name, 1 + len(calls))
         self.assertGreater(sum(call.cancel() for call in calls), 40)
         self.assertLess(cost_of_next_call(), 15 * one_hash)
 
@@ -115,21 +128,22 @@ class AbandonedCalls(LoginTest):
         self.client.call("AuthEnable")
         request = post("/v3/auth/authenticate", {"name": "root", "password": "secret"})
 
-        def send() -> socket.socket:
+        def send(flags: int = 0) -> socket.socket:
             connection = socket.create_connection(("127.0.0.1", self.member.http_port), PATIENCE)
-            self.enterContext(connection).sendall(request)
+            self.enterContext(connection).sendall(request, flags)
             return connection
 
         def cost_of_half_closed_login() -> int:
             start = self.cpu_ticks()
-            connection = send()
+            connection = send(socket.MSG_MORE)  # the request and its end arrive together
             connection.shutdown(socket.SHUT_WR)
             self.assertIn(b'"token"', read_all(connection))
             return self.cpu_ticks() - start
 
         one_hash = cost_of_half_closed_login()
         abandoned = [send() for _ in range(90)]
-        time.sleep(1)
+        self.wait_until_queued("Authenticate", 1 + len(abandoned))
+        time.sleep(0.2)  # an earlier close counts as a half-close
         for connection in abandoned:
             connection.close()
         self.assertLess(cost_of_half_closed_login(), 15 * one_hash)
@@ -139,11 +153,11 @@ class AbandonedCalls(LoginTest):
 
     def test_the_newest_login_goes_first_once_a_client_has_given_up(self) -> None:
         self.client.call("AuthEnable")
-        calls = [self.client.start("Authenticate", name="root", password="secret")
-                 for _ in range(90)]
-        # Logins reach the queue after a linearizable read, so this one finishes after theirs.
-        with contextlib.suppress(RequestFailed):
-            self.client.call("Range", key=b"key")
+        calls = []
+        for group in (70, 5, 15):  # the queue's order is certain only between groups
+            calls += [self.client.start("Authenticate", name="root", password="secret")
+                      for _ in range(group)]
+            self.wait_until_queued("Authenticate", len(calls))
         self.assertTrue(calls[70].cancel())
         wait_until(lambda: any(call.done() for call in calls[75:]))
         self.assertLess(sum(call.done() for call in calls), 65)
