@@ -115,6 +115,15 @@ class Handshake(PeerPort):
             self.assertIsNone(self.connect(f"http://{host}:{port}").rejection, host)
 
 
+class WrongPort(PeerPort):
+    def test_a_client_is_told_first_that_this_is_the_peer_port(self):
+        member = self.start(self.cluster(1).members[0])
+        with grpc.insecure_channel(member.peer_url.removeprefix("http://"),
+                                   [("grpc.enable_http_proxy", 0)]) as channel:
+            call = channel.unary_unary("/etcdserverpb.KV/Put").future(b"", timeout=PATIENCE)
+            self.assertRegex(call.details(), "^this is raftd's peer port.*--listen-client-urls")
+
+
 class MixedReleases(PeerPort):
     def test_an_older_member_that_dials_gets_the_reason_and_causes_one_warning(self):
         member = self.start(self.cluster(3).members[0])

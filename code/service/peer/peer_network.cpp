@@ -17,6 +17,10 @@
 namespace raft::service {
 namespace {
 
+constexpr const char* wrong_port_hint =
+    "this is raftd's peer port. Connect clients to the client port (--listen-client-urls, 2379 by "
+    "default). If a member logs this error, ";
+
 // The number in a ping for the metrics is this mark plus the time at which it was sent. The
 // member's own pings have smaller numbers (coordination/peer_probe.h).
 constexpr std::uint64_t timed_ping = std::uint64_t{3} << 62;
@@ -52,7 +56,7 @@ std::expected<std::unique_ptr<PeerNetwork>, std::string> PeerNetwork::start(
                                 .tls = *std::move(tls),
                                 .max_frame_bytes = max_peer_frame_bytes(settings.max_request_bytes),
                                 .max_descriptor = max_peer_descriptor(),
-                                .grpc_refusal = upgrade_together,
+                                .grpc_refusal = std::string(wrong_port_hint) + upgrade_together,
                                 .accepts_plaintext = settings.tls.allows_plaintext};
   std::unique_ptr<PeerNetwork> network(
       new PeerNetwork(loop, std::move(options), self, incarnations, recorder, settings));
