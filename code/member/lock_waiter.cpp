@@ -62,6 +62,7 @@ void LockWaiter::check() {
     if (std::exchange(created_, created) != created) return check();
     if (canceled_) return leave(store::Error::canceled);
     if (ahead.empty()) return done_(LockResult{header, place_, created_});
+    if (!may_wait_) return leave(store::Error::stopped);
     wait_for(ahead.front()->key, header.revision);
   };
   request(ReadRequest{both, /*serializable=*/true}, context, decide);
@@ -92,6 +93,11 @@ void LockWaiter::stop_watching() {
 void LockWaiter::cancel() {
   canceled_ = true;
   if (stream_) leave(store::Error::canceled);
+}
+
+void LockWaiter::stop_waiting() {
+  may_wait_ = false;
+  if (stream_) leave(store::Error::stopped);
 }
 
 void LockWaiter::leave(store::Error error) {

@@ -35,6 +35,8 @@ class LockWaiter : public std::enable_shared_from_this<LockWaiter> {
                                            Done done);
   /// Leaves the queue and finishes with `canceled`, unless it has already finished.
   void cancel();
+  /// Leaves the queue and finishes with `stopped`, unless it gets the lock without waiting.
+  void stop_waiting();
 
  private:
   using Step = MoveOnlyFunction<void(const Header&, const store::Response&)>;
@@ -55,6 +57,7 @@ class LockWaiter : public std::enable_shared_from_this<LockWaiter> {
   store::Revision created_ = 0;
   std::optional<store::StreamId> stream_;
   bool canceled_ = false;
+  bool may_wait_ = true;
 };
 
 }  // namespace raft::member

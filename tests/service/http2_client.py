@@ -1,6 +1,8 @@
 """An HTTP/2 client that sends one request at a time, and shows the HTTP status and each GOAWAY."""
 
+import contextlib
 import socket
+import ssl
 from typing import NamedTuple
 
 from light_client import DATA, ENDS, GOAWAY, HEADERS, PING, RST_STREAM, SETTINGS, frame, said
@@ -33,6 +35,7 @@ class Http2Client:
         self.buffer = b""
         self.stream = -1
         self.last_accepted: int | None = None  # from the latest GOAWAY
+        self.goaway_codes: list[int] = []
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         connection.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(SETTINGS, 0, 0, settings))
 
@@ -53,6 +56,7 @@ class Http2Client:
         payload = self.read(int.from_bytes(header[:3], "big"))
         if kind == GOAWAY:
             self.last_accepted = int.from_bytes(payload[:4], "big")
+            self.goaway_codes.append(int.from_bytes(payload[4:8], "big"))
         elif kind in (SETTINGS, PING) and not flags & ENDS:
             try:
                 self.connection.sendall(frame(kind, ENDS, 0, payload if kind == PING else b""))
@@ -61,8 +65,8 @@ class Http2Client:
         return kind, flags, stream, payload
 
     def send(self, method: str, path: str, headers: dict[str, str], body: bytes = b"",
-             agent: str = "") -> None:
-        """Starts a request on a new stream."""
+             agent: str = "", ends: bool = True) -> None:
+        """Starts a request on a new stream. Unless it `ends`, more of the body can follow."""
         self.stream += 2
         fields = {":method": method, ":scheme": "http", ":authority": "localhost", ":path": path}
         block = b"".join(bytes([0, len(name), *name.encode(), len(value), *value.encode()])
@@ -70,7 +74,17 @@ class Http2Client:
         if agent:
             block += bytes([0x0f, 0x2b, len(agent), *agent.encode()])
         frames = frame(HEADERS, END_HEADERS | (0 if body else ENDS), self.stream, block)
-        self.connection.sendall(frames + (frame(DATA, ENDS, self.stream, body) if body else b""))
+        if body:
+            frames += frame(DATA, ENDS if ends else 0, self.stream, body)
+        self.connection.sendall(frames)
+
+    def remaining_frames(self) -> list[tuple[int, int, int, bytes]]:
+        """Reads until the server closes the connection."""
+        frames = []
+        with contextlib.suppress(ConnectionError, ssl.SSLError):
+            while True:
+                frames.append(self.next_frame())
+        return frames
 
     def receive(self) -> Response | None:
         """The response to the last request, or None if a GOAWAY says that it was not processed."""

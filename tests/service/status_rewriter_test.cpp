@@ -91,7 +91,11 @@ TEST(ARequestScanner, RecognizesTheUserAgentOfAGrpcLibrary) {
     EXPECT_EQ(scan(headers(1, '\x7a' + agent)), (Requests{{1, false, true}}));
     EXPECT_EQ(scan(headers(1, '\x76' + agent)), (Requests{{1, false, false}}));  // "server"
   }
-  EXPECT_EQ(scan(headers(1, '\x7a' + literal("curl/8.14.1"))), (Requests{{1, false, false}}));
+  const std::string coded_grpc_no = "\x9a\xca\xc8\xb5\x47";
+  for (const std::string& agent :
+       {literal("curl/8.14.1"), literal("grpc-node-js/1.14.7"), literal(coded_grpc_no, true)}) {
+    EXPECT_EQ(scan(headers(1, '\x7a' + agent)), (Requests{{1, false, false}}));
+  }
 }
 
 TEST(ClientSettings, TellGrpcLibrariesFromProxies) {
@@ -118,6 +122,20 @@ TEST(AStatusRewriter, ChangesOnlyTheStatusOfRequestsThatAreNotGrpc) {
     ASSERT_TRUE(rewriter.from_server(std::span(bytes).first(split)));
     ASSERT_TRUE(rewriter.from_server(std::span(bytes).subspan(split)));
     EXPECT_EQ(bytes, responses("\x8c", "415")) << "split at " << split;
+  }
+}
+
+TEST(AStatusRewriter, ClearsOnlyAnInternalErrorThatFollowsAGracefulGoaway) {
+  const auto goaway = [](std::uint32_t code) {
+    return encode_frame(FrameType::goaway, 0, 0, big_endian(2) + big_endian(code) + "\2");
+  };
+  const std::string unchanged = goaway(2) + goaway(0) + goaway(11) + goaway(0);
+  for (std::size_t split = 0; split < (unchanged + goaway(2)).size(); ++split) {
+    StatusRewriter rewriter;
+    std::string bytes = unchanged + goaway(2);
+    ASSERT_TRUE(rewriter.from_server(std::span(bytes).first(split)));
+    ASSERT_TRUE(rewriter.from_server(std::span(bytes).subspan(split)));
+    EXPECT_EQ(bytes, unchanged + goaway(0)) << "split at " << split;
   }
 }
 

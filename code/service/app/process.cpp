@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "service/app/drain.h"
 #include "service/http/http_interface.h"
 #include "service/listener/grpc_listener.h"
 #include "service/listener/wildcard.h"
@@ -19,20 +20,6 @@
 #include "service/runtime/runtime.h"
 
 namespace raft::service {
-namespace {
-
-// Returns once `busy` has been false for a moment, which covers a request that is passing from one
-// thread to the next, or after two seconds.
-void wait_while(const std::function<bool()>& busy) {
-  using std::chrono::milliseconds;
-  const Clock::time_point deadline = Clock::now() + milliseconds(2000);
-  for (int idle_samples = 0; idle_samples < 10 && Clock::now() < deadline;) {
-    std::this_thread::sleep_for(milliseconds(5));
-    idle_samples = busy() ? 0 : idle_samples + 1;
-  }
-}
-
-}  // namespace
 
 class Process::Ports {
  public:
@@ -77,21 +64,8 @@ class Process::Ports {
     return {};
   }
 
-  // Takes no new connections, and lets the requests in flight finish. HTTP goes first, because
-  // stop_reading() also affects its connections on the client port.
   void drain() {
-    if (!accepting_) return;
-    client_server_->stop_accepting();
-    over_http_->stop_accepting();
-    wait_while([this] { return over_http_->has_requests(); });
-    client_server_->stop_reading();
-    // The proposals include those of locks and campaigns.
-    const auto has_proposals = [](const member::Member& member) {
-      return member.statistics().proposals_pending > 0;
-    };
-    wait_while([&] {
-      return client_server_->has_unfinished_calls() || backend_.runtime().query(has_proposals);
-    });
+    if (accepting_) drain_clients(backend_, *client_server_, *over_http_);
   }
 
   // Ends whatever is under way. The member's thread is still needed for that.
@@ -140,7 +114,6 @@ Process::~Process() {
     if (member.failure()) member.stop_serving();
   });
   ports_->drain();
-  runtime_->post([](member::Member& member) { member.stop_serving(); });
   ports_.reset();
   runtime_.reset();
 }

@@ -84,6 +84,10 @@ class HttpConnections::Connection final : public HttpAnswer,
     return state_ == State::finishing;
   }
 
+  bool owes_response() const {
+    return (state_ == State::serving && !exchange_.events) || state_ == State::finishing;
+  }
+
   void give(unsigned status, std::string_view type, std::string body) override {
     post([this, status, media = std::string(type), text = std::move(body)]() mutable {
       if (state_ == State::serving) respond(status, media, std::move(text));
@@ -439,6 +443,10 @@ void HttpConnections::serve(HttpStream stream, bool over_limit) {
 
 bool HttpConnections::has_requests() const {
   return std::ranges::any_of(open_, &Connection::has_request);
+}
+
+bool HttpConnections::owes_responses() const {
+  return std::ranges::any_of(open_, &Connection::owes_response);
 }
 
 void HttpConnections::close_all() {

@@ -30,6 +30,8 @@ class HttpConnections {
   void end_keep_alive() { keep_alive_ = false; }
   /// Whether a request is arriving or being served. Those that can wait forever do not count.
   bool has_requests() const;
+  /// Whether a response is still to be completed, even that of a watch or lock request.
+  bool owes_responses() const;
   void close_all();
 
  private:

@@ -105,6 +105,11 @@ bool HttpInterface::has_requests() {
          std::ranges::any_of(more_listeners_, [](const auto& one) { return one->has_requests(); });
 }
 
+bool HttpInterface::owes_responses() {
+  return listener_->owes_responses() ||
+         std::ranges::any_of(more_listeners_, &HttpListener::owes_responses);
+}
+
 bool HttpInterface::serve_monitoring(const HttpRequest& request, const Answer& answer) {
   const std::string_view target = request.target;
   const std::string_view path = target.substr(0, target.find('?'));

@@ -34,9 +34,10 @@ class HttpInterface {
 
   /// See `HttpListener::handoff`.
   HttpHandoff handoff(const TlsFiles& tls) { return listener_->handoff(tls); }
-  /// These two do what `HttpListener`'s do, for all addresses.
+  /// These three do what `HttpListener`'s do, for all addresses.
   void stop_accepting();
   bool has_requests();
+  bool owes_responses();
 
  private:
   HttpInterface(std::shared_ptr<grpc::Channel> channel, Runtime& runtime)

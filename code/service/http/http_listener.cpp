@@ -39,8 +39,8 @@ class HttpListener::Thread {
       connections_.end_keep_alive();
     });
   }
-  bool has_requests() {
-    std::packaged_task<bool()> query([this] { return connections_.has_requests(); });
+  bool check(bool (HttpConnections::*predicate)() const) {
+    std::packaged_task<bool()> query([this, predicate] { return (connections_.*predicate)(); });
     std::future<bool> result = query.get_future();
     boost::asio::post(context_, [own = std::move(query)]() mutable { own(); });
     return result.get();
@@ -134,7 +134,8 @@ HttpListener::HttpListener(std::unique_ptr<Thread> thread) : thread_(std::move(t
 HttpListener::~HttpListener() { thread_->end(); }
 HttpHandoff HttpListener::handoff(const TlsFiles& tls) { return thread_->handoff(tls); }
 void HttpListener::stop_accepting() { thread_->stop_accepting(); }
-bool HttpListener::has_requests() { return thread_->has_requests(); }
+bool HttpListener::has_requests() { return thread_->check(&HttpConnections::has_requests); }
+bool HttpListener::owes_responses() { return thread_->check(&HttpConnections::owes_responses); }
 std::uint16_t HttpListener::port() const { return thread_->port(); }
 
 }  // namespace raft::service

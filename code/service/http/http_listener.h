@@ -112,6 +112,8 @@ class HttpListener {
   void stop_accepting();
   /// Whether a request is arriving or being served. Those that can wait forever do not count.
   bool has_requests();
+  /// Whether a response is still to be completed, even that of a watch or lock request.
+  bool owes_responses();
 
   /// Of the first address.
   std::uint16_t port() const;

@@ -18,6 +18,7 @@ enum class FrameType : std::uint8_t {
   priority = 2,
   rst_stream = 3,
   settings = 4,
+  goaway = 7,
   window_update = 8,
   continuation = 9,
 };

@@ -17,6 +17,8 @@ constexpr std::string_view coded_content_type = "\x21\xea\x49\x6a\x4a\xc9\xf5\x5
 constexpr std::string_view coded_grpc = "\x1d\x75\xd0\x62\x0d\x26\x3d\x4c\x4d\x65\x64";
 // "grpc" and the first bit of "-".
 constexpr std::string_view coded_grpc_agent = "\x9a\xca\xc8";
+// "grpc-no", the start of "grpc-node-js".
+constexpr std::string_view coded_node_agent = "\x9a\xca\xc8\xb5\x47";
 
 struct Literal {
   bool huffman = false;
@@ -136,7 +138,8 @@ std::optional<RequestScanner::Field> RequestScanner::take_field(std::string_view
   field->is_grpc = field->is_content_type &&
                    value->bytes.starts_with(value->huffman ? coded_grpc : "application/grpc");
   field->is_grpc_agent = name_index == user_agent_index &&
-                         value->bytes.starts_with(value->huffman ? coded_grpc_agent : "grpc");
+                         value->bytes.starts_with(value->huffman ? coded_grpc_agent : "grpc") &&
+                         !value->bytes.starts_with(value->huffman ? coded_node_agent : "grpc-no");
   if (enters_table) {
     (content_types_ <<= 1)[0] = field->is_content_type;
     (grpc_content_types_ <<= 1)[0] = field->is_grpc;

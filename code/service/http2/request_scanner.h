@@ -28,7 +28,8 @@ class RequestScanner {
   struct Request {
     std::uint32_t stream = 0;
     bool is_grpc = false;
-    /// Its user agent starts with "grpc". This is reliable only for a connection's first request.
+    /// Its user agent starts with "grpc", and is not that of Node, which needs the relay's GOAWAY
+    /// code (status_rewriter.h). This is reliable only for a connection's first request.
     bool has_grpc_agent = false;
 
     friend bool operator==(const Request&, const Request&) = default;

@@ -23,8 +23,9 @@ bool StatusRewriter::from_client(std::string_view bytes) {
 bool StatusRewriter::from_server(std::span<char> bytes) {
   bool rewritten = true;
   const auto visit = [&](const FrameHeader& frame, std::size_t offset, std::string_view part) {
-    if (frame.type != FrameType::headers || !waiting_.contains(frame.stream)) return;
     const auto start = static_cast<std::size_t>(part.data() - bytes.data());
+    if (frame.type == FrameType::goaway) rewrite_goaway(offset, bytes.subspan(start, part.size()));
+    if (frame.type != FrameType::headers || !waiting_.contains(frame.stream)) return;
     const bool plain = !frame.has(padded_flag) && !frame.has(priority_flag) && !part.empty();
     if (!plain || !rewrite(frame.stream, offset, bytes.subspan(start, part.size()))) {
       rewritten = false;
@@ -32,6 +33,18 @@ bool StatusRewriter::from_server(std::span<char> bytes) {
   };
   responses_.read({bytes.data(), bytes.size()}, visit);
   return rewritten;
+}
+
+// gRPC ends its shutdown with INTERNAL_ERROR. Node's client then fails the calls that were not
+// read, instead of sending them again.
+void StatusRewriter::rewrite_goaway(std::size_t offset, std::span<char> part) {
+  constexpr std::size_t code_offset = 7;  // the code's last byte (RFC 9113, section 6.8)
+  constexpr char no_error = 0;
+  constexpr char internal_error = 2;
+  if (offset > code_offset || offset + part.size() <= code_offset) return;
+  char& code = part[code_offset - offset];
+  if (closing_gracefully_ && code == internal_error) code = no_error;
+  closing_gracefully_ = code == no_error;
 }
 
 // Returns false if the status has a form that is unknown here.

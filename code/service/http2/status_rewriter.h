@@ -2,7 +2,7 @@
 /// @file
 /// Gives an error status to HTTP/2 requests that reach gRPC and are not gRPC calls (see
 /// request_scanner.h). The other streams are not disturbed, because a proxy may send both kinds of
-/// request on one connection.
+/// request on one connection. Also corrects the error code of a graceful stop's last GOAWAY.
 
 #include <cstddef>
 #include <cstdint>
@@ -30,10 +30,12 @@ class StatusRewriter {
   static constexpr std::size_t max_waiting = 1000;
 
   bool rewrite(std::uint32_t stream, std::size_t offset, std::span<char> part);
+  void rewrite_goaway(std::size_t offset, std::span<char> part);
 
   RequestScanner requests_;
   FrameReader responses_;
   std::set<std::uint32_t> waiting_;  // the streams whose status is yet to be replaced
+  bool closing_gracefully_ = false;  // gRPC has sent a GOAWAY with NO_ERROR
 };
 
 }  // namespace raft::service::http2

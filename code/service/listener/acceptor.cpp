@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <linux/sockios.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/ioctl.h>
@@ -221,11 +222,21 @@ void Acceptor::drain(std::chrono::milliseconds grace) {
 
 // epoll reports a socket as readable only once it has this many bytes. The kernel lowers the mark
 // to what the buffer can hold.
-void Acceptor::pause_input() {
-  const int low_water_mark = std::numeric_limits<int>::max();
+void Acceptor::set_low_water_mark(int bytes) const {
+  for_each_connection(
+      [&](int file) { ::setsockopt(file, SOL_SOCKET, SO_RCVLOWAT, &bytes, sizeof bytes); });
+}
+
+void Acceptor::pause_input() { set_low_water_mark(std::numeric_limits<int>::max()); }
+void Acceptor::resume_input() { set_low_water_mark(1); }
+
+bool Acceptor::has_unsent_output() const {
+  bool any = false;
   for_each_connection([&](int file) {
-    ::setsockopt(file, SOL_SOCKET, SO_RCVLOWAT, &low_water_mark, sizeof low_water_mark);
+    int unsent = 0;
+    any = any || (::ioctl(file, SIOCOUTQNSD, &unsent) == 0 && unsent > 0);
   });
+  return any;
 }
 
 void Acceptor::disconnect_all() {

@@ -58,6 +58,9 @@ class Acceptor {
   /// Keeps each connection from becoming readable, whichever thread owns it now, unless the client
   /// closes it or fills its receive buffer. O(open files).
   void pause_input();
+  void resume_input();
+  /// Whether the kernel has yet to send some output of a connection. O(open files).
+  bool has_unsent_output() const;
   /// Shuts down each connection, whichever thread owns it now. O(open files).
   void disconnect_all();
   /// Shuts down each connection whose remote end is `chosen`, whoever owns it now, and discards
@@ -101,6 +104,7 @@ class Acceptor {
 
   boost::system::error_code bind(const boost::asio::ip::tcp::endpoint& endpoint);
   void for_each_connection(const std::function<void(int file)>& use) const;
+  void set_low_water_mark(int bytes) const;
   void forgive();
   void admit(Socket socket, const Handler& handler);
   Room find_room(int socket, int file);

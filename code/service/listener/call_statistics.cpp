@@ -44,7 +44,18 @@ std::optional<CallsOfConnections> CallStatistics::news() {
   without_success_ = std::min(without_success_, now);
   if (now < without_success_ + worth_a_look) return std::nullopt;
   without_success_ = now;
+  return sample();
+}
 
+std::int64_t CallStatistics::open_calls() const {
+  std::int64_t open = 0;
+  for (const auto& [connection, calls] : sample()) {
+    open += calls.begun - calls.answered - calls.cancelled;
+  }
+  return open;
+}
+
+CallsOfConnections CallStatistics::sample() const {
   constexpr int all_of_them = 1 << 20;
   nlohmann::json sockets = channelz(grpc_channelz_get_server_sockets(server_, 0, all_of_them));
   CallsOfConnections all;

@@ -19,8 +19,12 @@ class CallStatistics {
   /// Nothing, and O(1), while nearly all calls since the last time have succeeded. Otherwise
   /// O(connections).
   std::optional<CallsOfConnections> news();
+  /// The calls over the network from their first frame to their last. O(connections).
+  std::int64_t open_calls() const;
 
  private:
+  CallsOfConnections sample() const;
+
   std::int64_t server_ = 0;
   std::int64_t without_success_ = 0;  // the fewest since the last news
 };

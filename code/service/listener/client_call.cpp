@@ -96,9 +96,14 @@ void ClientCall::delay_shutdown() {
   if (!std::exchange(delays_shutdown_, true)) ++all_.unfinished_;
 }
 
+void ClientCall::uncount_as_served() {
+  if (std::exchange(counts_as_served_, false)) --all_.being_served_;
+}
+
 // This often runs on the member's thread, so the destructor updates the shared series.
 void ClientCall::record(const grpc::Status& status) {
   code_ = status.error_code();
+  uncount_as_served();
   if (delays_shutdown_) --all_.unfinished_;
   if (series_ != nullptr) finished_ = Clock::now();
   if (status.ok() || !log_enabled(Gravity::debug)) return;
@@ -110,6 +115,7 @@ void ClientCall::record(const grpc::Status& status) {
 }
 
 ClientCall::~ClientCall() {
+  uncount_as_served();
   if (series_ != nullptr) series_->handled(static_cast<std::size_t>(code_), finished_ - started_);
   if (connection_.empty()) return;
   const bool canceled = over_network_ && IsCancelled();
@@ -128,6 +134,7 @@ void ClientCall::open(bool is_stream) {
   const bool disconnected = is_relay(connection_);
   over_network_ = disconnected || connection_.starts_with("ipv");
   if (!over_network_) {
+    uncount_as_served();
     const auto named = client_metadata().find(gateway_connection_key);
     if (named != client_metadata().end()) {
       connection_.append(":").append(named->second.data(), named->second.size());

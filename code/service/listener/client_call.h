@@ -46,6 +46,8 @@ class ClientCalls final : public grpc::ContextAllocator {
   void add_counts(CallsOfConnections& sample);
   /// The number of calls that a shutdown waits for. See ClientCall::delay_shutdown().
   std::int64_t unfinished() const { return unfinished_; }
+  /// The number of calls over the network that have reached a service, which has not finished them.
+  std::int64_t being_served() const { return being_served_; }
 
  private:
   friend class ClientCall;
@@ -65,6 +67,7 @@ class ClientCalls final : public grpc::ContextAllocator {
   ThrottledWarning stream_warning_;
   ThrottledWarning memory_warning_;
   std::atomic<std::int64_t> unfinished_ = 0;
+  std::atomic<std::int64_t> being_served_ = 0;
 
   std::mutex mutex_;  // guards the rest; the maps are keyed by connection
   Admission admission_;
@@ -77,7 +80,7 @@ class ClientCalls final : public grpc::ContextAllocator {
 /// Not for use from two threads at once, nor after the call was finished.
 class ClientCall final : public grpc::CallbackServerContext {
  public:
-  explicit ClientCall(ClientCalls& all) : all_(all) {}
+  explicit ClientCall(ClientCalls& all) : all_(all) { ++all_.being_served_; }
   ~ClientCall() override;
 
   /// From now on the call holds so many bytes beside its request, instead of what it said before.
@@ -111,6 +114,7 @@ class ClientCall final : public grpc::CallbackServerContext {
 
   void open(bool is_stream);
   void record(const grpc::Status& status);
+  void uncount_as_served();
 
   ClientCalls& all_;
   std::size_t least_ = 16 << 10;  // for what gRPC keeps of any call, and for the request
@@ -121,6 +125,7 @@ class ClientCall final : public grpc::CallbackServerContext {
   bool past_limit_ = false;  // on connections or streams, so every `hold` fails
   bool refused_ = false;
   bool delays_shutdown_ = false;
+  bool counts_as_served_ = true;
   grpc::ServerUnaryReactor* unary_reactor_ = nullptr;
 
   std::string_view method_;

@@ -157,10 +157,10 @@ std::expected<std::unique_ptr<GrpcListener>, std::string> GrpcListener::start(
   made->server_ = builder.BuildAndStart();
   if (!made->server_) return std::unexpected("gRPC cannot start. GRPC_VERBOSITY=ERROR shows why");
   warn_if_unguarded(*made->server_);
+  made->statistics_ = std::make_unique<CallStatistics>();
   made->flood_watcher_ =
-      std::jthread([self = made.get(), statistics = CallStatistics()](const std::stop_token& stop) {
-        self->watch_for_floods(stop, statistics);
-      });
+      std::jthread([self = made.get(), statistics = *made->statistics_](
+                       const std::stop_token& stop) { self->watch_for_floods(stop, statistics); });
   made->callback_waker_ = start_callback_waker(made->channel());
   return made;
 }
@@ -316,7 +316,21 @@ void GrpcListener::stop_reading() {
   run_on_thread([this] { acceptor_.pause_input(); });
 }
 
+void GrpcListener::resume_reading() {
+  run_on_thread([this] { acceptor_.resume_input(); });
+}
+
 bool GrpcListener::has_unfinished_calls() const { return calls_->unfinished() > 0; }
+
+std::int64_t GrpcListener::calls_in_transit() const {
+  return std::max<std::int64_t>(0, statistics_->open_calls() - calls_->being_served());
+}
+
+bool GrpcListener::has_unsent_output() {
+  bool any = false;
+  run_on_thread([&] { any = acceptor_.has_unsent_output(); });
+  return any;
+}
 
 GrpcListener::~GrpcListener() {
   flood_watcher_ = {};

@@ -64,8 +64,14 @@ class GrpcListener {
   void stop_accepting();
   /// Leaves further requests unread, but still sends responses. Call it after stop_accepting().
   void stop_reading();
-  /// Whether a unary call is waiting for its response. Locks and campaigns do not count.
+  void resume_reading();
+  /// Whether a unary call is waiting for its response.
   bool has_unfinished_calls() const;
+  /// The number of calls whose request is still arriving, or whose last response is still being
+  /// sent. Either needs input from the client. O(connections).
+  std::int64_t calls_in_transit() const;
+  /// Whether a socket has output that closing it could discard. O(open files).
+  bool has_unsent_output();
 
   /// A way to the same services without a socket, and without a limit on responses.
   std::shared_ptr<grpc::Channel> channel();
@@ -94,6 +100,7 @@ class GrpcListener {
   std::unique_ptr<TlsRelays> relays_;
   std::unique_ptr<grpc::experimental::ExternalConnectionAcceptor> grpc_;
   std::unique_ptr<grpc::Server> server_;
+  std::unique_ptr<CallStatistics> statistics_;  // set once the server runs
   ThrottledWarning relay_warning_;
   ThrottledWarning reset_warning_;
   ThrottledWarning backlog_warning_;

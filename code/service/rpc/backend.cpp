@@ -52,6 +52,18 @@ Unary* Backend::serve(ClientCall& call, member::Request request, Responder respo
   return reactor;
 }
 
+void Backend::stop_waiters() {
+  runtime_.query([this](member::Member&) { waiters_stop_.request_stop(); });
+}
+
+// If gRPC's shutdown has to end a stream, it may send CANCELLED as a second status.
+void Backend::stop_serving() {
+  runtime_.query([this](member::Member& member) {
+    member.stop_serving();
+    streams_stop_.request_stop();
+  });
+}
+
 void set_header(const member::Header& header, etcdserverpb::ResponseHeader& message) {
   message.set_cluster_id(header.cluster_id);
   message.set_member_id(header.member_id);

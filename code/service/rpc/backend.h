@@ -7,6 +7,8 @@
 #include <rpc.pb.h>
 
 #include <functional>
+#include <optional>
+#include <stop_token>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -23,6 +25,8 @@ namespace raft::service {
 
 using CallContext = grpc::CallbackServerContext;
 using Unary = grpc::ServerUnaryReactor;
+/// Ends an open-ended call at shutdown. It runs at once if that step has already passed.
+using StopCallback = std::optional<std::stop_callback<std::function<void()>>>;
 
 /// Must outlive all calls. Thread-safe unless noted.
 class Backend {
@@ -60,9 +64,20 @@ class Backend {
   /// Limits each connection's range reads. Only for the loop's thread.
   FairShares& shares() { return shares_; }
 
+  /// Makes lock and campaign calls leave their queues instead of waiting. Not for the loop's
+  /// thread.
+  void stop_waiters();
+  /// Ends all requests and streams with UNAVAILABLE. Not for the loop's thread.
+  void stop_serving();
+  /// Those two functions signal these tokens, on the loop's thread.
+  std::stop_token waiters_stop_token() const { return waiters_stop_.get_token(); }
+  std::stop_token streams_stop_token() const { return streams_stop_.get_token(); }
+
  private:
   Runtime& runtime_;
   bool certificate_users_;
+  std::stop_source waiters_stop_;
+  std::stop_source streams_stop_;
   FairShares shares_;
   net::EventLoop encoder_;
   WriteScheduler writes_;

@@ -26,8 +26,15 @@ class KeepAliveStream final : public KeepAliveReactor {
  public:
   KeepAliveStream(Backend& backend, ClientCall& call)
       : runtime_(backend.runtime()), call_(call), context_(backend, call), self_(this) {
-    const std::lock_guard lock(mutex_);
-    call.refused() ? finish(status_of(store::Error::too_many_requests)) : pump();
+    {
+      const std::lock_guard lock(mutex_);
+      call.refused() ? finish(status_of(store::Error::too_many_requests)) : pump();
+    }
+    on_stop_.emplace(backend.streams_stop_token(), [this] {
+      const std::lock_guard lock(mutex_);
+      stopping_ = true;
+      pump();
+    });
   }
 
  private:
@@ -75,6 +82,7 @@ class KeepAliveStream final : public KeepAliveReactor {
     if (finished_) return;
     if (!writing_ && !renewals_.empty() && renewals_.front().response) write_first();
     if (finished_) return;
+    if (stopping_ && !writing_) return finish(status_of(store::Error::stopped));
     if (client_done_) {
       if (!writing_ && renewals_.empty()) finish(grpc::Status::OK);
     } else if (!reading_ && has_room()) {
@@ -120,7 +128,9 @@ class KeepAliveStream final : public KeepAliveReactor {
   bool reading_ = false;
   bool writing_ = false;
   bool client_done_ = false;
+  bool stopping_ = false;
   bool finished_ = false;
+  StopCallback on_stop_;  // last, because its destructor waits for a callback that uses the rest
 };
 
 class LeaseService final : public etcdserverpb::Lease::CallbackService {

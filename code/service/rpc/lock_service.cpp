@@ -32,10 +32,12 @@ class WaitCall final : public Unary {
                       const google::protobuf::Message& response, Fill fill) {
     if (call.refused()) return reject(call, store::Error::too_many_requests);
     auto* const self = new WaitCall(backend.runtime(), call, response, std::move(fill));
-    self->runtime_.post([self, place = std::move(place),
+    call.delay_shutdown();
+    self->runtime_.post([self, place = std::move(place), stop = backend.waiters_stop_token(),
                          context = backend.context_of(call)](member::Member& member) {
       self->waiter_ = member::LockWaiter::start(
           member, place, context, [self](const auto& result) { self->finish(result); });
+      self->on_stop_.emplace(stop, [self] { self->waiter_->stop_waiting(); });
     });
     return self;
   }
@@ -66,6 +68,7 @@ class WaitCall final : public Unary {
   const google::protobuf::Message& response_;
   Fill fill_;
   std::shared_ptr<member::LockWaiter> waiter_;
+  StopCallback on_stop_;
 };
 
 // All of its state belongs to the loop's thread.
@@ -73,7 +76,7 @@ class ObserveStream final : public grpc::ServerWriteReactor<v3electionpb::Leader
  public:
   ObserveStream(Backend& backend, ClientCall& call, std::string election)
       : runtime_(backend.runtime()), call_(call) {
-    runtime_.post([this, election = std::move(election),
+    runtime_.post([this, election = std::move(election), stop = backend.streams_stop_token(),
                    context = backend.context_of(call)](member::Member& member) {
       observer_ = member::ElectionObserver::start(
           member, election, context,
@@ -81,6 +84,7 @@ class ObserveStream final : public grpc::ServerWriteReactor<v3electionpb::Leader
            [this](store::Error error) { end(status_of(error)); },
            [this](store::Error error) { end(resumable_status(error)); }});
       if (call_.refused()) end(status_of(store::Error::too_many_requests));
+      on_stop_.emplace(stop, [this] { end(status_of(store::Error::stopped)); });
     });
   }
 
@@ -121,6 +125,7 @@ class ObserveStream final : public grpc::ServerWriteReactor<v3electionpb::Leader
   v3electionpb::LeaderResponse response_;
   bool writing_ = false;
   std::optional<grpc::Status> end_;
+  StopCallback on_stop_;
 };
 
 class LockService final : public v3lockpb::Lock::CallbackService {

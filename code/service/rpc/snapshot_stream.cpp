@@ -10,7 +10,7 @@
 namespace raft::service {
 
 SnapshotStream::SnapshotStream(Backend& backend, ClientCall& call)
-    : runtime_(backend.runtime()), call_(call) {
+    : runtime_(backend.runtime()), stop_(backend.streams_stop_token()), call_(call) {
   if (call.refused()) {
     call_.finish(*this, status_of(store::Error::too_many_requests));
     return;
@@ -27,6 +27,7 @@ SnapshotStream::SnapshotStream(Backend& backend, ClientCall& call)
 
 // The last message is the digest of the others.
 void SnapshotStream::write_next() {
+  if (stop_.stop_requested()) return call_.finish(*this, status_of(store::Error::stopped));
   constexpr std::uint64_t chunk_bytes = 256 << 10;
   std::string chunk = bytes_->next(chunk_bytes);
   const bool last = chunk.empty();

@@ -3,6 +3,7 @@
 /// Streams a backup (service/datadir/backup.h) to a client.
 
 #include <optional>
+#include <stop_token>
 
 #include "service/base/sha256.h"
 #include "service/datadir/backup.h"
@@ -21,6 +22,7 @@ class SnapshotStream final : public grpc::ServerWriteReactor<etcdserverpb::Snaps
   void OnDone() override;
 
   Runtime& runtime_;
+  std::stop_token stop_;
   ClientCall& call_;                  // valid until the stream has ended
   std::optional<BackupBytes> bytes_;  // only for the loop's thread
   Sha256 digest_;

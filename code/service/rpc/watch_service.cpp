@@ -54,6 +54,8 @@ class WatchStream final : public RawStream {
       }
       id_ = member.open_watch_stream(std::move(sink));
       if (call_.refused()) end(no_room_for_stream());
+      on_stop_.emplace(backend_.streams_stop_token(),
+                       [this] { end(status_of(store::Error::stopped)); });
       read_next(member);
     });
   }
@@ -201,6 +203,7 @@ class WatchStream final : public RawStream {
   StreamContext context_;
   std::shared_ptr<WatchStream> self_;  // a pending request may outlive the call
   store::StreamId id_ = 0;
+  StopCallback on_stop_;
 
   grpc::ByteBuffer incoming_;
   std::size_t request_bytes_ = 0;
