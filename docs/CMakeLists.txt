@@ -18,6 +18,17 @@ add_custom_command(
   COMMENT "Reading the headers' documentation"
   VERBATIM)
 
+file(GLOB PLAIN_INPUTS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/code/plain/*/*.h
+  ${PROJECT_SOURCE_DIR}/code/plain/*/*.cpp _ext/plain_*.py)
+add_custom_command(
+  OUTPUT ${BOOK}/plain/done
+  COMMAND ${PYTHON} -B docs/_ext/plain_doxygen.py ${DOXYGEN} ${BOOK}/plain
+  COMMAND ${CMAKE_COMMAND} -E touch ${BOOK}/plain/done
+  DEPENDS Doxyfile _ext/doxygen_repair.py _ext/reference_xml.py ${PLAIN_INPUTS}
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+  COMMENT "Reading the plain program's comments"
+  VERBATIM)
+
 # The pages only refer to the playground and the editor, so Sphinx need not wait for WebAssembly.
 set(LIVE_OPTIONS -D playground=$<TARGET_EXISTS:playground>
   -D own_raft_editor=$<TARGET_EXISTS:own-raft-editor>)
@@ -55,7 +66,7 @@ endfunction()
 add_custom_target(book-text
   COMMAND ${CMAKE_COMMAND} -E env RAFT_BUILD=${CMAKE_BINARY_DIR}
           sh docs/run-sphinx.sh ${SPHINX} ${BOOK}/doctrees -b html ${LIVE_OPTIONS} . ${BOOK}/html
-  DEPENDS ${BOOK}/doxygen/xml/index.xml
+  DEPENDS ${BOOK}/doxygen/xml/index.xml ${BOOK}/plain/done
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   COMMENT "Making the book"
   VERBATIM)
@@ -114,7 +125,7 @@ if(TARGET playground-published)
     COMMAND ${CMAKE_COMMAND} -E env --unset=RAFT_BOOK_ADDRESS RAFT_BUILD=${CMAKE_BINARY_DIR}
             sh docs/run-sphinx.sh ${SPHINX} ${BOOK}/site-doctrees -b html
             ${LIVE_OPTIONS} . ${BOOK}/site-html
-    DEPENDS ${BOOK}/doxygen/xml/index.xml
+    DEPENDS ${BOOK}/doxygen/xml/index.xml ${BOOK}/plain/done
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
     COMMENT "Making the site's HTML"
     VERBATIM)

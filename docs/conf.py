@@ -27,7 +27,8 @@ extensions = ["made_into", "myst_parser", "breathe", "sphinx_copybutton", "listi
               "trial", "epub_order", "terms", "runs", "figures", "numbered", "light_pages",
               "picture", "one_page", "excerpts", "reports", "tuning", "furo_repair", "root_links",
               "omitted_links", "removed_pages", "pdf_links", "own_raft_editor", "curve_table",
-              "github_markdown", "checkpoint", "volumes", "volume_links", "pdf_contents"]
+              "github_markdown", "checkpoint", "volumes", "volume_links", "pdf_contents",
+              "plain_reference", "public_header"]
 for_epub = tags.has("for_epub")  # noqa: F821, Sphinx provides it
 bound = for_epub or tags.has("for_pdf")  # noqa: F821, between covers, and read in order
 root_doc = "docs/epub" if bound else "docs/index"
@@ -51,6 +52,8 @@ highlight_language = "text"  # listings say that they are C++
 doxygen_xml = str(BOOK / "doxygen/xml")
 breathe_projects = {folder: str(BOOK / "reference" / folder)
                     for folder in headers.folders(ROOT / "docs/reference")}
+breathe_projects["plain"] = str(BOOK / "plain/xml")
+public_headers = headers.public_headers(ROOT / "docs/reference")
 breathe_domain_by_extension = {"h": "cpp"}
 breathe_show_include = False
 

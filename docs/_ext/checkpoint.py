@@ -20,6 +20,7 @@ from docutils import nodes
 from sphinx.application import Sphinx
 from sphinx.util.docutils import SphinxDirective
 
+import history_links
 from numbered import number
 from plain_listing import code_block, legend, note_versions, reader_of
 
@@ -28,12 +29,15 @@ class Checkpoint(SphinxDirective):
     has_content = True
 
     def run(self) -> list[nodes.Node]:
-        reader_of(self).checkpoint(list(self.content))
+        reader = reader_of(self)
+        before = dict(reader.files)
+        reader.checkpoint(list(self.content))
         box = nodes.container(classes=["checkpoint"])
         box += nodes.paragraph("", "", *number(self.env, "checkpoint", [], box),
                                classes=["listing-place"])
         text = "\n".join(self.content)
         box += nodes.literal_block(text, text, language="console", classes=["command"])
+        history_links.record(box, "checkpoint", before, reader)
         return [box]
 
 
@@ -43,8 +47,10 @@ class Draft(SphinxDirective):
 
     def run(self) -> list[nodes.Node]:
         file = self.arguments[0]
+        reader = reader_of(self)
+        before = dict(reader.files)
         try:
-            shown = reader_of(self).draft(file, list(self.content))
+            shown = reader.draft(file, list(self.content))
         except LookupError as problem:
             raise self.error(str(problem))
         note_versions(self, file)
@@ -54,6 +60,7 @@ class Draft(SphinxDirective):
         block = code_block(shown, f"/code/plain/{file}")
         self.set_source_info(block)
         box += block
+        history_links.record(box, "draft", before, reader)
         return [box]
 
 

@@ -7,13 +7,14 @@ from pathlib import Path
 
 from docutils import nodes
 
-from github_markdown import directives_of
+from github_markdown import directives_of, read_page
 
 sys.path.append(str(Path(__file__).resolve().parents[2] / "tests/house"))
 
 from include_graph import is_forwarding  # noqa: E402
 
 LINE = re.compile(r"^%headers (\w+)$", re.MULTILINE)
+PUBLIC = re.compile(r"^<!-- public-header (\S+)", re.MULTILINE)
 
 
 def folders(reference):
@@ -27,16 +28,23 @@ def names_in(folder: Path) -> list[str]:
     return sorted(path.name for path in folder.glob("*.h") if not is_forwarding(path))
 
 
-def sections(folder, names):
+def public_headers(reference: Path) -> list[str]:
+    """The headers that have a `public-header` block, as paths such as "net/tls.h"."""
+    return sorted(path for page in reference.glob("*.md")
+                  for path in PUBLIC.findall(read_page(page)))
+
+
+def sections(folder, names, public=()):
     """The Markdown for these headers of `folder`."""
-    return "\n\n".join(f"## {folder}/{name}\n\n```{{doxygenfile}} {folder}/{name}\n"
-                       f":project: {folder}\n```" for name in names)
+    return "\n\n".join(f"## {path}\n\n```{{moved-header}} {path}\n```" if path in public else
+                       f"## {path}\n\n```{{doxygenfile}} {path}\n:project: {folder}\n```"
+                       for path in (f"{folder}/{name}" for name in names))
 
 
-def expand(text, code):
+def expand(text, code, public=()):
     """`text` with every `%headers` line expanded; `code` is where the folders are."""
     def headers(line):
-        return sections(line[1], names_in(code / line[1]))
+        return sections(line[1], names_in(code / line[1]), public)
 
     return LINE.sub(headers, text)
 
@@ -45,7 +53,7 @@ def on_source_read(app, docname, source):
     code = Path(app.confdir).parent / "code"
     for folder in LINE.findall(source[0]):
         app.env.note_dependency(f"{app.config.breathe_projects[folder]}/index.xml")
-    source[0] = expand(source[0], code)
+    source[0] = expand(source[0], code, app.config.public_headers)
 
 
 def without_ids_of_titles(app, doctree):
@@ -69,6 +77,7 @@ def link_to_omitted_reference(app, _env, node, text):
 
 
 def setup(app):
+    app.add_config_value("public_headers", [], "env")
     app.connect("source-read", on_source_read)
     app.connect("doctree-read", without_ids_of_titles)
     app.connect("missing-reference", page_of_a_header)

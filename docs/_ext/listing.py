@@ -146,7 +146,7 @@ def entries(env):
     if not hasattr(env, "raft_entries"):
         by_name, short = {}, {}
         for name, docname, anchor_ in env.raft_objects:
-            if docname.startswith("docs/reference/"):
+            if docname.startswith("docs/reference/") and not name.startswith("plain::"):
                 by_name[name] = (docname, anchor_)
                 short.setdefault(name.split("::")[-1], set()).add(name)
         for last, names in short.items():

@@ -21,11 +21,13 @@ from sphinx.util.docutils import SphinxDirective
 
 import acting
 import folds
+import history_links
 import plain_acting
 import plain_source
 from code_edit import ADDED, REMOVED
 from listing import code_listing
 from numbered import number
+from plain_history import keys_of
 from reader_files import Listing, ReaderFiles
 
 
@@ -65,10 +67,12 @@ class PlainListing(SphinxDirective):
 
     def run(self) -> list[nodes.Node]:
         source, *names = self.arguments[0].split()
+        reader = reader_of(self)
+        before = dict(reader.files)
         try:
             file = plain_source.path_of(source)
-            shown = reader_of(self).plain(source, names, "brief" in self.options,
-                                          self.options.get("deletes", []))
+            shown = reader.plain(source, names, "brief" in self.options,
+                                 self.options.get("deletes", []))
         except LookupError as problem:
             raise self.error(str(problem))
         note_versions(self, file.name)
@@ -85,6 +89,10 @@ class PlainListing(SphinxDirective):
         block = code_block(shown, f"/{path}")
         self.set_source_info(block)
         box += block
+        if file.parent.name == reader.version:
+            final = reader.final[file.name]
+            named = keys_of(file.name, final, plain_source.select(final, source, names))
+            history_links.record(box, "listing", before, reader, named)
         return [box]
 
 

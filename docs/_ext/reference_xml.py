@@ -93,7 +93,9 @@ def split(xml: Path, projects: dict[str, str], paths: list[str]) -> None:
 def on_builder_inited(app: Sphinx) -> None:
     if "docs/reference" in app.config.exclude_patterns:
         return
-    xml, projects = Path(app.config.doxygen_xml), app.config.breathe_projects
+    xml = Path(app.config.doxygen_xml)
+    projects = {folder: project for folder, project in app.config.breathe_projects.items()
+                if folder != "plain"}  # plain_doxygen.py writes that one
     code = Path(app.confdir).parent / "code"
     paths = sorted(f"{folder}/{header.name}" for folder in projects
                    for header in (code / folder).glob("*.h"))

@@ -252,6 +252,15 @@ class BlockText:
                        + self.link(f"`{folder.name}/{name}`", folder / name)
                        for name in headers.names_in(folder))
 
+    def public_header(self, block: Block) -> str:
+        if not (file := ROOT / "code" / block.argument).is_file():
+            raise ValueError(f"there is no header code/{block.argument}")
+        return f"Read {self.file_link(file)}."
+
+    def plain_reference(self, block: Block) -> str:
+        file = plain_source.resolved(plain_source.path_of(f"final/{Path(block.argument).stem}"))
+        return f"Read {self.file_link(file)}. The built book lists its declarations here."
+
     # ---- Rules
 
     def clause(self, block: Block) -> str:

@@ -1,12 +1,12 @@
 // Ranks the search results and quotes each of them. The chapter that introduces a term comes first,
 // then an operations page named after it, the glossary, what the query names by its title, the
-// common questions that match (questions.js), other prose, and last the C++ reference.
+// common questions that match (questions.js), other prose, and last the C++ reference, unless
+// the query is a C++ name (reference_search.js).
 // PARAGRAPHS is written by docs/_ext/excerpts.py; Search, Scorer and Stemmer are Sphinx's.
 
 const typed = (new URLSearchParams(location.search).get("q") ?? "").trim();
 const wanted = typed.toLowerCase().replace(/\s+/g, " ").replace(/\[\]$/, ""); // as in nextIndex[]
 const stems = wanted.split(" ").map((word) => new Stemmer().stemWord(word));
-const isIdentifier = /_|::|[a-z][A-Z]/.test(typed);
 
 const introduces = ([, , ...bold]) => bold.includes(wanted) || bold.includes(`${wanted}s`);
 const hasPhrase = ([text]) => text.toLowerCase().includes(wanted);
@@ -33,8 +33,9 @@ function isTopic(title) {
   return words.length > 1 && words.every((stem) => match(stem, stemsOf(page)) > 0);
 }
 
-Scorer.score = ([page, title, anchor, , score]) => {
-  if (page.startsWith("docs/reference/")) return isIdentifier ? score : score - 200;
+Scorer.score = (result) => {
+  const [page, title, anchor, , score] = result;
+  if (page.startsWith("docs/reference/")) return referenceScore(result, isTopic(title));
   if (anchor.toLowerCase() === `#term-${wanted.replaceAll(" ", "-")}`) return 500;
   const paragraphs = PARAGRAPHS[page] ?? [];
   const isChapter = page.startsWith("chapters/");
@@ -69,6 +70,7 @@ new MutationObserver((changes) => {
     const link = item.querySelector("a");
     const [file, anchor] = link.getAttribute("href").split("#");
     const page = file.split(".html")[0];
+    if (page.startsWith("docs/reference/")) placeReferenceResult(item, page);
     const [text, [section] = []] = bestParagraph(page, anchor) ?? [];
     if (!text) continue;
     if (!anchor && section) link.setAttribute("href", `${file}#${section}`);

@@ -119,6 +119,37 @@ inBook('a C++ name finds the reference first', 'search.html', { hash: '?q=Electi
     assert.match((await results(page))[0].href, /^docs\/reference\/election\.html#/);
   });
 
+inBook('a function of the program leads to its listings', 'search.html',
+  { hash: '?q=become_leader' }, async (page) => {
+    const [{ href }] = await results(page);
+    assert.match(href, /^docs\/reference\/plain-raft\.html#/);
+    await page.goto(new URL(href, page.url()).href);
+    const history = page.locator(':target + dd .shown-in');
+    assert.match(await history.innerText(), /^Introduced in Listing 2\..* Changed in Listing 3\./);
+    await history.locator('a').first().click();
+    assert.match(await page.locator('.listing:target').textContent(), /void become_leader/);
+  });
+
+inBook("the search folds away the library's internals", 'search.html', { hash: '?q=Replica' },
+  async (page) => {
+    await results(page);
+    const shown = page.locator('#search-results a[data-part]:visible');
+    const parts = () => shown.evaluateAll((links) => links.map((link) => link.dataset.part));
+    assert.equal(await shown.first().textContent(), 'plain::Replica');
+    assert.deepEqual([...new Set(await parts())], ["the book's program", 'library']);
+    await page.click('#search-results summary');
+    assert.ok((await parts()).includes('library internals'));
+  });
+
+inBook('the old address of Replica leads to the top of its page', 'docs/reference/index.html', {},
+  async (page) => {
+    const hash = '#_CPPv4N4raft3net7ReplicaE';
+    await page.goto(new URL(`net.html${hash}`, page.url()).href, { waitUntil: 'commit' });
+    await page.waitForURL((url) => url.href.endsWith(`/replica.html${hash}`));
+    const names = await page.locator('.sig-name').allTextContents();
+    assert.deepEqual(names.slice(0, 3), ['Replica', 'Callback', 'start']);
+  });
+
 for (const file of ['index.html', 'docs/index.html']) {
   test(`a link to ${file} has a title, a description, a picture and an icon`, { skip }, () => {
     const page = readFileSync(join(book, file), 'utf8');

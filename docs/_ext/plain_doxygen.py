@@ -1,0 +1,100 @@
+"""Runs Doxygen on the final plain program, and writes a Breathe project to FOLDER/xml.
+
+    plain_doxygen.py DOXYGEN FOLDER
+
+Readers type that program in, so it has no markup. Doxygen reads a copy in which the comments of
+declarations are documentation comments, and every line keeps its number.
+"""
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+import reference_xml
+from plain_declarations import NOT_CODE, POSTAMBLE, PREAMBLE, Declaration, SourceFile
+from reader_files import finished_files
+
+VERSION = "final"
+PROJECT = "plain"
+# Doxygen makes IDs from file names, and the library has files with the same names.
+COPY_PREFIX = f"{PROJECT}/plain-"
+DOXYFILE = Path(__file__).resolve().parents[1] / "Doxyfile"
+SETTINGS = """
+FILE_PATTERNS = *.h *.cpp
+EXTRACT_ALL = YES
+EXTRACT_STATIC = YES
+AUTOLINK_SUPPORT = NO
+"""
+MARKUP = re.compile(r'(`[^`]*`)|[\\@<>&#%"]|--|::')
+NAMESPACE = ("namespace plain {", "}  // namespace plain", "using namespace plain;")
+
+
+def escaped(comment: str) -> str:
+    """Keeps Doxygen from taking anything but `code` for markup."""
+    return MARKUP.sub(lambda found: found[1] or f"\\{found[0]}", comment)
+
+
+def split_comment(line: str) -> tuple[str, str]:
+    """The line's code, and the text of its // comment."""
+    for found in NOT_CODE.finditer(line):
+        if found[0].startswith("//"):
+            return line[:found.start()], found[0][2:].strip()
+    return line, ""
+
+
+def comments(file: SourceFile, siblings: list[Declaration]) -> Iterator[tuple[Declaration, str]]:
+    """Each declaration and member, with the comments above and beside it. A comment that is not a
+    sentence, such as "Persistent state", labels all fields up to the next blank line."""
+    label = ""
+    for each in siblings:
+        if each.name in (PREAMBLE, POSTAMBLE):
+            continue
+        above = " ".join(split_comment(line)[1] for line in file.lines[each.span.start:each.start])
+        beside = split_comment(file.lines[each.start])[1]
+        if above or not file.lines[each.start - 1]:
+            label = above if above[-1:].isalpha() and not each.is_function else ""
+        if beside.startswith("rule:"):
+            beside = ""
+        above = above or label
+        yield each, f"{above} ({beside})" if above and beside else above or beside
+        yield from comments(file, each.members)
+
+
+def is_forward_declaration(file: SourceFile, each: Declaration) -> bool:
+    return each.is_function and not each.parent and file.code[each.span[-1]].endswith(";")
+
+
+def documented(file: SourceFile) -> str:
+    """The copy for Doxygen. It has no namespace, which every signature would repeat."""
+    lines = ["" if line in NAMESPACE else split_comment(line)[0] for line in file.lines]
+    for each, comment in comments(file, file.top_level):
+        if is_forward_declaration(file, each):
+            lines[each.span.start:each.span.stop] = [""] * len(each.span)
+        elif comment:
+            lines[each.start] = f"/** {escaped(comment)} */ {lines[each.start]}"
+    # Later paragraphs have the command that builds the file.
+    opening = "\n".join(file.text(PREAMBLE)).partition("\n//\n")[0]
+    summary = " ".join(re.findall(r"(?m)^// (.+)", opening))
+    return "\n".join([*lines, "/// @file", f"/// {escaped(summary)}", ""])
+
+
+def main(doxygen: str, folder: Path) -> None:
+    scratch = folder / "scratch"
+    shutil.rmtree(scratch, ignore_errors=True)
+    (scratch / "code" / PROJECT).mkdir(parents=True)
+    copies = {COPY_PREFIX + name: file for name, file in finished_files(VERSION).items()}
+    for path, file in copies.items():
+        (scratch / "code" / path).write_text(documented(file), encoding="utf-8")
+    subprocess.run([doxygen, "-"], input=DOXYFILE.read_text(encoding="utf-8") + SETTINGS,
+                   encoding="utf-8", cwd=scratch, env=os.environ | {"RAFT_BOOK": "."}, check=True)
+    reference_xml.split(scratch / "doxygen/xml", {PROJECT: str(folder / "xml")}, list(copies))
+
+
+if __name__ == "__main__":
+    if len(sys.argv) != 3:
+        sys.exit(__doc__)
+    main(sys.argv[1], Path(sys.argv[2]))

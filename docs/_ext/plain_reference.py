@@ -1,0 +1,118 @@
+"""The `plain-reference` directive shows every declaration of a file of the final plain program,
+with its comment and links to its listings. Put it last in its section.
+
+    ```{plain-reference} raft.h
+    ```
+
+The file's `// ---- Heading` comments become subsections.
+"""
+
+import re
+from functools import cache
+
+from docutils import nodes
+from sphinx import addnodes
+from sphinx.application import Sphinx
+from sphinx.util.docutils import SphinxDirective
+
+import history_links
+import plain_source
+from plain_declarations import Declaration, SourceFile
+from plain_doxygen import COPY_PREFIX, VERSION
+from plain_history import Key, keys_of
+from reader_files import finished_files
+from source_order import Entry, parsed, render
+
+HEADING = re.compile(r" *// ---- (.+)")
+OUT_OF_LINE_MEMBER = re.compile(r"(?m)^inline [^(=]*? (\w+::\w+)\(")
+
+
+@cache
+def program() -> dict[str, SourceFile]:
+    return finished_files(VERSION)
+
+
+def definition_of(entry: Entry) -> tuple[Key, Declaration]:
+    """A member function may be defined in another file than its struct."""
+    path = entry.location.get("bodyfile", entry.location["file"]).removeprefix(COPY_PREFIX)
+    position = int(entry.location.get("bodystart", entry.line)) - 1
+    file = program()[path]
+    found = min((each for overloads in file.by_name.values() for each in overloads
+                 if position in each.span), key=lambda each: len(each.span))
+    return keys_of(path, file, [found])[0], found
+
+
+def add_history(entries: list[Entry], struct: Key | None = None) -> None:
+    for entry in entries:
+        key, declaration = definition_of(entry)
+        is_field = not declaration.is_function and not declaration.members
+        content = entry.node[-1]
+        content.insert(len(content) - len(entry.members),
+                       history_links.placeholder(key, struct if is_field else None))
+        add_history(entry.members, key)
+
+
+def drop_inline(entry: Entry) -> None:
+    """Doxygen adds `inline` to every function that is defined in its struct."""
+    for word in list(entry.node.findall(addnodes.desc_sig_keyword)):
+        if word.astext() == "inline":
+            at = word.parent.index(word)
+            del word.parent[at:at + 2]  # with the space after it
+
+
+def outline(file: SourceFile, entries: list[Entry]) -> list[str | Entry]:
+    """The headings and the entries, in order. A section cannot be inside an entry, so members that
+    are under a heading move out of their struct."""
+    headings = {line: found[1] for line, text in enumerate(file.lines, 1)
+                if (found := HEADING.fullmatch(text))}
+    placed = list(entries)
+    follows_members = False
+    for entry in entries:
+        declaration = definition_of(entry)[1]
+        inner = [line for line in headings if line - 1 in declaration.span]
+        if follows_members:
+            headings[entry.line] = declaration.name
+        follows_members = bool(inner)
+        headings |= {line: f"{declaration.name}: {headings[line].replace(':', ',')}"
+                     for line in inner}
+        for member in entry.members:
+            if inner and member.line > inner[0]:
+                entry.node[-1].remove(member.node)
+                placed.append(member)
+    items: list[tuple[int, str | Entry]] = [*headings.items(), *((e.line, e) for e in placed)]
+    return [item for _, item in sorted(items, key=lambda pair: pair[0])]
+
+
+class PlainReference(SphinxDirective):
+    required_arguments = 1
+
+    def run(self) -> list[nodes.Node]:
+        name = self.arguments[0]
+        if name not in program():
+            raise self.error(f"the final program has no {name}; use one of: {', '.join(program())}")
+        file = program()[name]
+        self.env.note_dependency(str(plain_source.resolved(plain_source.PLAIN / VERSION / name)))
+        # Each .cpp file has a main(), so it needs a scope of its own.
+        scope = "plain" if name.endswith(".h") else f"plain::@{name.removesuffix('.cpp')}"
+        parsed(self, f"```{{cpp:namespace}} {scope}\n```")
+        result, entries = render(self, COPY_PREFIX + name)
+        if members := OUT_OF_LINE_MEMBER.findall("\n".join(file.lines)):
+            links = ", ".join(f"{{cpp:func}}`{member}`" for member in members)
+            result += parsed(self, f"It defines these members: {links}.")
+        add_history(entries)
+        current = result
+        for item in outline(file, entries):
+            if isinstance(item, Entry):
+                drop_inline(item)
+                current.append(item.node)
+            else:
+                current = nodes.section("", nodes.title(item, item), names=[item.lower()])
+                self.state.document.note_implicit_target(current)
+                result.append(current)
+        return result
+
+
+def setup(app: Sphinx) -> dict[str, bool]:
+    app.setup_extension("history_links")
+    app.add_directive("plain-reference", PlainReference)
+    return {"parallel_read_safe": True, "parallel_write_safe": True}

@@ -1,0 +1,112 @@
+"""The sources of the C++ reference. tests/browser/book.test.mjs tests the built pages."""
+
+import re
+import shutil
+import sys
+import tempfile
+import unittest
+from collections import Counter
+from pathlib import Path
+from xml.etree import ElementTree
+
+ROOT = Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "docs/_ext"))
+
+import plain_doxygen  # noqa: E402
+from github_markdown import read_page  # noqa: E402
+from plain_declarations import POSTAMBLE, PREAMBLE, SourceFile  # noqa: E402
+from plain_history import Step, actions, history  # noqa: E402
+from reader_files import finished_files  # noqa: E402
+from stored_blocks import blocks  # noqa: E402
+
+PAGES = {page.stem: read_page(page) for page in (ROOT / "docs/reference").glob("*.md")}
+PROGRAM = finished_files("final")
+
+
+def arguments(name):
+    return [block.argument for text in PAGES.values() for block in blocks(text)
+            if block.name == name]
+
+
+class Pages(unittest.TestCase):
+    def test_every_file_of_the_program_is_shown_once(self):
+        self.assertCountEqual(arguments("plain-reference"), PROGRAM)
+
+    def test_the_public_headers_are_those_in_the_manual(self):
+        rows = re.findall(r"(?m)^\| `raft/.*", read_page(ROOT / "docs/library.md"))
+        self.assertCountEqual(arguments("public-header"),
+                              re.findall(r"`raft/(\S+\.h)`", "".join(rows)))
+
+    def test_a_folder_is_labelled_as_internals_and_not_as_a_chapter(self):
+        for folder in arguments("headers"):
+            _, notice, summary, *_ = PAGES[folder].split("\n\n")
+            self.assertIn("the library's internals", notice, folder)
+            self.assertNotRegex(summary, r"^Chapter", folder)
+
+    def test_the_tables_of_available_node_quote_the_headers(self):
+        rows = re.findall(r"(?m)^\| \[`(.+?)`\]\((\w+)\.md#\2(\w+)h\)", PAGES["lower-level"])
+        self.assertGreater(len(rows), 10)
+        for code, folder, header in rows:
+            self.assertRegex(read_page(ROOT / f"code/{folder}/{header}.h"),
+                             rf" {re.escape(code)}(;| [:{{])")
+
+
+class Comments(unittest.TestCase):
+    def test_a_label_covers_its_group_and_a_sentence_only_its_declaration(self):
+        file = SourceFile(["", "// Persistent state", "int term;", "int vote;  // if any", "",
+                           'auto url = "a://b";', "// The round.", "int round;",
+                           "void f() { g(); }  // rule: call-g"])
+        self.assertEqual([text for _, text in plain_doxygen.comments(file, file.top_level)],
+                         ["Persistent state", "Persistent state (if any)", "", "The round.", ""])
+
+    @unittest.skipUnless(shutil.which("doxygen"), "Doxygen is not installed")
+    def test_doxygen_finds_every_declaration_with_its_whole_comment(self):
+        with tempfile.TemporaryDirectory(suffix=" with a space") as folder:
+            plain_doxygen.main("doxygen", Path(folder))
+            roots = [ElementTree.parse(path) for path in Path(folder).glob("xml/*.xml")]
+        found = [((each.findtext("name") or each.findtext("compoundname")).split("::")[-1],
+                  "".join("".join(each.find("detaileddescription").itertext()).split()))
+                 for root in roots for each in root.iterfind(".//*[location]")]
+        counts = Counter(name for name, _ in found)
+        for path, file in PROGRAM.items():
+            for name in file.by_name.keys() - {PREAMBLE, POSTAMBLE}:
+                self.assertGreaterEqual(counts[name.split("::")[-1]], len(file.by_name[name]), name)
+            for each, comment in plain_doxygen.comments(file, file.top_level):
+                if not plain_doxygen.is_forward_declaration(file, each):
+                    texts = [text for name, text in found if name == each.name.split("::")[-1]]
+                    self.assertIn(re.sub(r"[ `]", "", comment), " ".join(texts), path)
+
+
+def history_of(name, *versions, overload=0, kind="listing"):
+    """The positions of the versions of a file that the history of `name` links to."""
+    files = [{}, *({"raft.h": SourceFile(["", *text.split("\n")])} for text in versions)]
+    steps = [Step(kind, "", "", str(i), "", actions(before, after))
+             for i, (before, after) in enumerate(zip(files, files[1:]))]
+    return {verb: [int(step.label) for step in found]
+            for verb, found in history(("raft.h", name, overload), steps).items()}
+
+
+class History(unittest.TestCase):
+    def test_comments_and_spaces_are_not_changes(self):
+        self.assertEqual(history_of("b", "int a;", "int b;", "int  b;  // why", "long b;"),
+                         {"Introduced": [1], "Changed": [3]})
+
+    def test_overloads_have_separate_histories(self):
+        versions = ["void f() {}\nvoid f(int) {}", "void f() {}\nvoid f(int) { g(); }"]
+        self.assertEqual(history_of("f", *versions), {"Introduced": [0]})
+        self.assertEqual(history_of("f", *versions, overload=1)["Changed"], [1])
+
+    def test_a_struct_with_functions_leaves_changes_to_its_members(self):
+        versions = ["struct S {\n};", "struct S {\nvoid f() {}\n};"]
+        self.assertEqual(history_of("S", *versions), {"Introduced": [0]})
+        self.assertEqual(history_of("S::f", *versions), {"Introduced": [1]})
+
+    def test_a_deleted_name_starts_over(self):
+        self.assertEqual(history_of("a", "int a;", "int b;", "int a;"), {"Introduced": [2]})
+
+    def test_a_checkpoint_copies(self):
+        self.assertEqual(history_of("a", "int a;", kind="checkpoint"), {"Copied": [0]})
+
+
+if __name__ == "__main__":
+    unittest.main()
