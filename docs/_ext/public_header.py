@@ -67,8 +67,17 @@ def link_moved_headers(app: Sphinx, doctree: nodes.document, page: str) -> None:
         doctree += nodes.raw("", FORWARD, format="html")
 
 
+def forget_declarations(_: Sphinx, env: BuildEnvironment, pages: list[str]) -> None:
+    """Sphinx clears each page only just before it reads it again. If a header has moved to an
+    earlier page since the last build, its declarations would count as duplicates."""
+    for page in pages:
+        if page.startswith("docs/reference/"):
+            env.clear_doc(page)
+
+
 def setup(app: Sphinx) -> dict[str, bool]:
     app.add_directive("public-header", PublicHeader)
     app.add_directive("moved-header", MovedHeader)
+    app.connect("env-before-read-docs", forget_declarations)
     app.connect("doctree-resolved", link_moved_headers)
     return {"parallel_read_safe": True, "parallel_write_safe": True}

@@ -1,5 +1,6 @@
 """The sources of the C++ reference. tests/browser/book.test.mjs tests the built pages."""
 
+import io
 import re
 import shutil
 import sys
@@ -8,6 +9,9 @@ import unittest
 from collections import Counter
 from pathlib import Path
 from xml.etree import ElementTree
+
+from sphinx.application import Sphinx
+from sphinx.util.docutils import docutils_namespace
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "docs/_ext"))
@@ -92,8 +96,9 @@ class History(unittest.TestCase):
                          {"Introduced": [1], "Changed": [3]})
 
     def test_overloads_have_separate_histories(self):
-        versions = ["void f() {}\nvoid f(int) {}", "void f() {}\nvoid f(int) { g(); }"]
-        self.assertEqual(history_of("f", *versions), {"Introduced": [0]})
+        versions = ["void f() {}\nvoid f(int) {}", "void f() {}\nvoid f(int) { g(); }",
+                    "void f() { h(); }\nvoid f(int) { g(); }"]
+        self.assertEqual(history_of("f", *versions)["Changed"], [2])
         self.assertEqual(history_of("f", *versions, overload=1)["Changed"], [1])
 
     def test_a_struct_with_functions_leaves_changes_to_its_members(self):
@@ -106,6 +111,23 @@ class History(unittest.TestCase):
 
     def test_a_checkpoint_copies(self):
         self.assertEqual(history_of("a", "int a;", kind="checkpoint"), {"Copied": [0]})
+
+
+class Rebuild(unittest.TestCase):
+    def test_a_declaration_can_move_to_an_earlier_page(self):
+        with tempfile.TemporaryDirectory() as folder:
+            root = Path(folder)
+            (root / "docs/reference").mkdir(parents=True)
+            (root / "index.rst").touch()
+            for owner in "ba":
+                for page in "ab":
+                    (root / f"docs/reference/{page}.rst").write_text(
+                        ":orphan:\n\n" + ".. cpp:class:: Log\n" * (page == owner), encoding="utf-8")
+                warnings = io.StringIO()
+                with docutils_namespace():
+                    Sphinx(folder, None, f"{folder}/out", f"{folder}/doctrees", "dummy",
+                           {"extensions": "public_header"}, status=None, warning=warnings).build()
+                self.assertEqual(warnings.getvalue(), "")
 
 
 if __name__ == "__main__":
