@@ -13,6 +13,7 @@ import { Keyed, make, say, set } from './svg.js';
 const rowHeight = 26; // before scaling
 const roleWidth = 58;
 const minRoomForRoles = 520;
+const minWidthForWord = 44; // of the first column, to write "index 1" above it
 
 export class LogGrid {
   /** @param {Element} group an empty SVG g element */
@@ -20,7 +21,7 @@ export class LogGrid {
     this.group = group;
     this.indexes = new Keyed(group, () => make('text', { class: 'log-index', y: -6 }));
     this.rows = new Keyed(group, makeRow);
-    this.heading = group.appendChild(make('text', { class: 'grid-heading', x: -5, y: -6 }));
+    this.heading = group.appendChild(make('text', { class: 'grid-heading', y: -6 }, 'Logs'));
   }
 
   /**
@@ -39,6 +40,7 @@ export class LogGrid {
     const columns = mayGrow ? withEmptyColumns(used, room) : used;
     const x = rack.x + indent * scale;
     set(this.group, { transform: `translate(${x} ${rack.top}) scale(${scale})` });
+    set(this.heading, { x: -24 - indent });
     this.#drawIndexes(columns);
     this.rows.show(servers, ({ name }) => name, (row, server) => {
       const y = (servers.indexOf(server) * rack.pitch) / scale;
@@ -70,9 +72,9 @@ export class LogGrid {
   #drawIndexes(columns) {
     const labels = columns.flatMap(({ index, x, width }, i) => [
       ...(i > 0 && columns[i - 1].index + 1 < index ? [{ text: '…', x: x - 8 }] : []),
-      { text: String(index), x: x + width / 2 },
+      { text: i === 0 && width >= minWidthForWord ? `index ${index}` : `${index}`,
+        x: x + width / 2 },
     ]);
-    say(this.heading, columns.length > 0 ? 'index' : '');
     this.indexes.show(labels, ({ text }) => text, (label, { text, x }) => {
       say(set(label, { x }), text);
     });

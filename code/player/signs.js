@@ -15,6 +15,7 @@ const signsAndWords = [
     'a candidate; the dots around it are votes',
   ],
   [`${disc} fill="var(--t1)"/>`, 'a leader'],
+  ['<circle r="18" fill="var(--t1)" opacity=".2"/>', 'a glow: the server of the latest event'],
   [
     '<path d="M0 -14A14 14 0 1 1 -14 0" fill="none" stroke="var(--t1)" stroke-width="3"/>',
     'the time left until the election timeout; gray if the trace does not record it',
@@ -26,11 +27,11 @@ const signsAndWords = [
   [
     '<circle r="9" fill="var(--bg)" stroke="var(--t1)" stroke-width="2"/>' +
       '<path d="M-4 0L-1 3L4 -3" fill="none" stroke="var(--t1)" stroke-width="2"/>',
-    'a response: a check mark for success, a cross for a rejection',
+    'a response: checked for success, crossed for a rejection, small for a heartbeat',
   ],
   [
     `${box} fill="var(--t1)"/>${word} fill="var(--on)">1:x</text>`,
-    'a committed entry with term 1 and command x; 1:- is a no-op entry',
+    'a committed entry with term 1 and command x; 1:no-op or 1:- has no command',
   ],
   [
     `${box} fill="var(--bg)"/>${word} fill="var(--t1)">1:x</text>`,

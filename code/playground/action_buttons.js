@@ -6,7 +6,11 @@
 import { h } from '../drawing/html.js';
 import { say, set } from '../drawing/svg.js';
 
-/** @typedef {{ name: string, line: string, key?: string, title: string, on: boolean }} Action */
+/**
+ * An action whose name can change needs a `key` or an `id`, to keep its button.
+ * @typedef {{ name: string, line: string, key?: string, id?: string, title: string, on: boolean }}
+ *     Action
+ */
 
 export class ActionButtons {
   /**
@@ -21,7 +25,7 @@ export class ActionButtons {
 
   /** @param {Action[]} actions those with one shortcut, like Crash and Restart, share a button */
   show(actions) {
-    const wanted = new Map(actions.map((action) => [action.key ?? action.name, action]));
+    const wanted = new Map(actions.map((one) => [one.key ?? one.id ?? one.name, one]));
     for (const [id, button] of this.buttons) {
       if (wanted.has(id)) continue;
       button.remove();

@@ -1,8 +1,9 @@
 /**
- * The legend for the picture of the cluster.
+ * The legend for the picture of the cluster: one line below it, and a dialog with every symbol.
  */
 
 import { h } from '../drawing/html.js';
+import { signs } from '../player/signs.js';
 
 /**
  * @param {string} text
@@ -25,4 +26,18 @@ export function legend() {
     h('span', { class: 'ring-legend is-timer' }, 'election timer'),
     h('span', { class: 'ring-legend' }, 'heartbeat'),
   );
+}
+
+/** @returns {HTMLElement[]} a button, and the dialog that it opens */
+export function fullLegend() {
+  const dialog = /** @type {HTMLDialogElement} */ (h(
+    'dialog',
+    { class: 'legend-sheet', 'aria-label': 'Legend' },
+    h('form', { method: 'dialog' }, h('button', { title: 'Close (Esc)' }, 'Close')),
+    h('h2', {}, 'Legend'),
+    signs(),
+  ));
+  dialog.addEventListener('keydown', (event) => event.stopPropagation()); // no shortcuts behind it
+  const click = () => dialog.showModal();
+  return [h('button', { class: 'link legend-button', click }, 'Legend'), dialog];
 }

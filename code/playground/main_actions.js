@@ -54,10 +54,9 @@ export function menuFor(choice, situation) {
  * @returns {Action[]}
  */
 export function quickActions({ state, stage, text, hasLogs, manual, challenge }) {
-  const leader = leaderOf([...state.servers.values()])?.name ?? 'leader';
   const keys = challenge ? 'DX' : manual ? 'Dh' : 'h';
   return [
-    ...(hasLogs && !manual ? [booking(leader, text)] : []),
+    ...(hasLogs && !manual ? [bookingAtLeader([...state.servers.values()], text)] : []),
     ...withKeys(clusterActions(state, stage), keys),
   ].map((action) => ({ ...action, on: action.on && !state.violation }));
 }
@@ -77,6 +76,14 @@ function proposals({ name, up, role }, { text, hasLogs, challenge }) {
     title: 'Ask this server to append the command',
     on: up,
   }));
+}
+
+/** With several leaders, the button names the one that gets the booking. */
+function bookingAtLeader(servers, text) {
+  const leader = leaderOf(servers);
+  const action = { ...booking(leader?.name ?? 'leader', text), id: 'book' };
+  const rival = leaderOf(servers.filter((server) => server !== leader));
+  return rival ? { ...action, name: `Book at ${leader.name}` } : action;
 }
 
 /** Books the first seat, from 7A on, that the scenario does not mention yet. */

@@ -12,7 +12,7 @@
 import { h } from '../drawing/html.js';
 import { say } from '../drawing/svg.js';
 import { speeds } from '../player/playback.js';
-import { legend } from './legend.js';
+import { fullLegend, legend } from './legend.js';
 
 const views = {
   acts: ['Actions', 'Actions'],
@@ -87,7 +87,7 @@ export class Panels {
     const sign = h('span', { 'aria-hidden': 'true' }, '▶');
     this.begin = h('button', { class: 'begin', click: this.does.play }, sign, ' Play');
     const { ring, timeline } = this.pieces;
-    ring.root.append(this.begin);
+    ring.root.append(this.begin, ...fullLegend());
     const controls = h('div', { class: 'transport' }, timeline.root, this.#buttons());
     const quick = h(
       'div',

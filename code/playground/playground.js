@@ -96,8 +96,14 @@ export class Playground {
       broke: () => this.panels.areTabs && this.#tabTo('acts'),
     });
     this.ring = new RingPanel({ pick: choose, act });
-    this.menu = new RingMenu(this.ring.root, { act, deselect: () => this.pick(null) });
-    this.quick = new ActionButtons(act, {});
+    const deselect = () => this.pick(null);
+    // Without the Actions pane, the selection has no use once its menu has closed.
+    const actAndDeselect = (line) => {
+      this.act(line);
+      if (this.isSimple) deselect();
+    };
+    this.menu = new RingMenu(this.ring.root, { act: actAndDeselect, deselect });
+    this.quick = new ActionButtons(actAndDeselect, {});
     this.acts = new ActPanel({ act, choose, complete: (line) => this.stage.complete(line) });
     // The pane is redrawn only a few times a second, so a button's message may have arrived.
     this.acts.root.addEventListener('pointerdown', () => this.settle());

@@ -7,6 +7,7 @@ import { say } from '../drawing/svg.js';
 import { ActionButtons } from './action_buttons.js';
 
 const margin = 6; // pixels
+const minWidthForPopup = 520; // in a narrower box, a menu beside a server would cover the others
 const clamp = (value, min, max) => Math.max(min, Math.min(value, max));
 
 export class RingMenu {
@@ -60,23 +61,35 @@ export class RingMenu {
     this.root.hidden = true;
   }
 
-  /** Puts the menu beside its anchor, outside the ring if there is room, and on the screen. */
+  /** Puts the menu on the screen: beside its anchor, or as a bar below a narrow ring. */
   place() {
     if (!this.isOpen) return;
+    const isBar = this.root.classList.toggle('is-bar', this.box.offsetWidth < minWidthForPopup);
     const box = this.box.getBoundingClientRect();
+    const menu = this.root.getBoundingClientRect();
+    const { x, y } = isBar ? this.#belowRing(box) : this.#besideAnchor(box, menu);
+    const scale = box.width / this.box.offsetWidth; // slides are zoomed
+    const left = clamp(x, box.left, box.right - menu.width - margin) - box.left;
+    const top = clamp(y, Math.max(box.top, margin), innerHeight - margin - menu.height) - box.top;
+    Object.assign(this.root.style, { left: `${left / scale}px`, top: `${top / scale}px` });
+  }
+
+  #belowRing(box) {
+    const { bottom } = this.box.querySelector('.servers').getBoundingClientRect();
+    return { x: box.left + margin, y: bottom + 2 };
+  }
+
+  // Outside the ring, if there is room.
+  #besideAnchor(box, { width, height }) {
     const anchor = this.anchor.getBoundingClientRect();
     const ring = this.box.querySelector('.links').getBoundingClientRect();
-    const { width, height } = this.root.getBoundingClientRect();
     const fitsLeft = anchor.left - width >= box.left;
     const fitsRight = anchor.right + width <= box.right;
     const prefersLeft = anchor.right < ring.left + ring.width / 2;
-    const x = fitsLeft && (prefersLeft || !fitsRight) ? anchor.left - width : anchor.right;
-    const y = anchor.top + (anchor.height - height) / 2;
-    const bottom = Math.min(box.bottom, innerHeight) - margin;
-    const scale = box.width / this.box.offsetWidth; // slides are zoomed
-    const left = clamp(x, box.left, box.right - width - margin) - box.left;
-    const top = clamp(y, Math.max(box.top, margin), bottom - height) - box.top;
-    Object.assign(this.root.style, { left: `${left / scale}px`, top: `${top / scale}px` });
+    return {
+      x: fitsLeft && (prefersLeft || !fitsRight) ? anchor.left - width : anchor.right,
+      y: Math.min(anchor.top + (anchor.height - height) / 2, box.bottom - margin - height),
+    };
   }
 
   #enabled() {
@@ -84,7 +97,9 @@ export class RingMenu {
   }
 
   #moveFocus(event) {
-    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    const isBar = this.root.classList.contains('is-bar');
+    const sideways = { ArrowRight: 1, ArrowLeft: -1 };
+    const step = { ArrowDown: 1, ArrowUp: -1, ...(isBar && sideways) }[event.key];
     if (!step) return;
     event.preventDefault();
     const buttons = this.#enabled();

@@ -18,13 +18,20 @@ export function suggestion(state, seen, hasLogs) {
   if (2 * down.length >= servers.length) {
     return 'Raft needs a majority of its servers. Click a crashed server and restart it.';
   }
+  const stale = leaderOf(servers.filter(({ term }) => term < leader?.term));
+  if (state.links.groups && stale && hasLogs) {
+    return `${stale.name} doesn’t know that ${leader.name} has replaced it. ` +
+      'Click each and book a seat, then press Heal.';
+  }
   if (state.links.groups) {
     return hasLogs
       ? 'Only a side with a majority can commit. Book a seat and watch the logs, then press Heal.'
       : 'Only a side with a majority can elect a leader. Press Heal to end the partition.';
   }
   if (!leader) return 'There is no leader. A server starts an election when its timer runs out.';
-  if (!seen.has('crashed')) return `${leader.name} is the leader. Click it, and crash it.`;
+  if (!seen.has('crashed')) {
+    return `${leader.name} is the leader. Click it and crash it, or drag it away from the others.`;
+  }
   if (hasLogs && !seen.has('committed')) return 'Press “Book a seat”, and watch the logs.';
   if (down.length > 0) return `Click ${down[0].name} and restart it, to see it catch up.`;
   if (!seen.has('partitioned')) {

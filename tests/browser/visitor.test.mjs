@@ -60,6 +60,7 @@ for (const [device, options] of Object.entries({ laptop, phone })) {
   visitor(`on a ${device}: a crash, an election, a booking, a partition and its healing`, options,
     async (page) => {
       await choose(page, await leader(page), 'Crash');
+      assert.equal(await page.locator('.server.selected').count(), 0);
       await told(page, /S[2-5] wins the election/);
       await push(button(page, 'Book a seat'));
       await told(page, 'commits “book 7A Ada”');
@@ -67,6 +68,10 @@ for (const [device, options] of Object.entries({ laptop, phone })) {
       const isolated = await leader(page);
       await choose(page, isolated, 'Partition');
       await page.locator('.server.leader').nth(1).waitFor();
+      const successor = await page.locator(`.server.leader .disc:not([data-name=${isolated}])`)
+        .getAttribute('data-name');
+      await push(button(page, `Book at ${successor}`));
+      await told(page, `${successor} commits “book 7B Bob”`);
       await push(button(page, 'Heal'));
       await told(page, new RegExp(`${isolated} learns of term \\d+ and steps down`));
     });
@@ -74,9 +79,19 @@ for (const [device, options] of Object.entries({ laptop, phone })) {
 
 visitor('the first screen has few controls, and an accessible menu', {}, async (page) => {
   const controls = page.locator('.raft-playground :is(button, select, input, textarea):visible');
-  assert.ok((await controls.count()) <= 11, (await controls.allInnerTexts()).join());
+  assert.ok((await controls.count()) <= 12, (await controls.allInnerTexts()).join());
   await push(server(page, 'S2'));
   await press(page, 'Space');
+  assert.deepEqual(await faultsOf(page), []);
+});
+
+visitor('on a phone, the menu covers no server, and the legend opens', phone, async (page) => {
+  await push(server(page, 'S1'));
+  const servers = await page.locator('.ring .servers').boundingBox();
+  const menu = await page.locator('.ring-menu').boundingBox();
+  assert.ok(menu.y >= servers.y + servers.height - 2, JSON.stringify({ menu, servers }));
+  await push(button(page, 'Legend'));
+  assert.match(await page.getByRole('dialog').innerText(), /a dropped message/);
   assert.deepEqual(await faultsOf(page), []);
 });
 
