@@ -11,6 +11,7 @@ import re
 from xml.etree import ElementTree
 
 GROUPED = re.compile(r"(?<=\d) ?'(?=\d)")
+CHAPTER_LABEL = re.compile(r"^Chapter \d+(?:'s node)?[:,] (.?)")
 SECTION = {"function": "func", "typedef": "typedef", "enum": "enum", "variable": "var"}
 
 
@@ -74,6 +75,12 @@ def repair_function_pointers(definition: ElementTree.Element) -> None:
             arguments.text = ")" + (arguments.text or "")
 
 
+def drop_chapter_label(definition: ElementTree.Element) -> None:
+    """Some comments start with "Chapter 2:", but the chapters teach the plain program instead."""
+    for paragraph in definition.iterfind("detaileddescription/para"):
+        paragraph.text = CHAPTER_LABEL.sub(lambda label: label[1].upper(), paragraph.text or "")
+
+
 def give_to_headers(namespace, headers):
     """Moves the members of a namespace to the headers that declare them; `headers` has the
     definition of each by its path."""
@@ -102,3 +109,4 @@ def repair(trees):
         join_digits(definition)
         join_quotations(definition)
         repair_function_pointers(definition)
+        drop_chapter_label(definition)

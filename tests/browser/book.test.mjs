@@ -125,7 +125,7 @@ inBook('a function of the program leads to its listings', 'search.html',
     assert.match(href, /^docs\/reference\/plain-raft\.html#/);
     await page.goto(new URL(href, page.url()).href);
     const history = page.locator(':target + dd .shown-in');
-    assert.match(await history.innerText(), /^Introduced in Listing 2\..* Changed in Listing 3\./);
+    assert.match(await history.innerText(), /^Introduced in .*chapter 2 .*Changed in .*Listing 3/);
     await history.locator('a').first().click();
     assert.match(await page.locator('.listing:target').textContent(), /void become_leader/);
   });

@@ -16,6 +16,7 @@ from sphinx.util.docutils import docutils_namespace
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "docs/_ext"))
 
+import doxygen_repair  # noqa: E402
 import plain_doxygen  # noqa: E402
 from github_markdown import read_page  # noqa: E402
 from plain_declarations import POSTAMBLE, PREAMBLE, SourceFile  # noqa: E402
@@ -62,6 +63,13 @@ class Comments(unittest.TestCase):
                            "void f() { g(); }  // rule: call-g"])
         self.assertEqual([text for _, text in plain_doxygen.comments(file, file.top_level)],
                          ["Persistent state", "Persistent state (if any)", "", "The round.", ""])
+
+    def test_a_header_of_the_library_loses_its_chapter_label(self):
+        root = ElementTree.fromstring(
+            "<doxygen><compounddef><detaileddescription><para>Chapter 2: the vote.</para>"
+            "</detaileddescription></compounddef></doxygen>")
+        doxygen_repair.repair([ElementTree.ElementTree(root)])
+        self.assertEqual(root.findtext(".//para"), "The vote.")
 
     @unittest.skipUnless(shutil.which("doxygen"), "Doxygen is not installed")
     def test_doxygen_finds_every_declaration_with_its_whole_comment(self):
