@@ -21,7 +21,7 @@ export class LogGrid {
     this.group = group;
     this.indexes = new Keyed(group, () => make('text', { class: 'log-index', y: -6 }));
     this.rows = new Keyed(group, makeRow);
-    this.heading = group.appendChild(make('text', { class: 'grid-heading', y: -6 }, 'Logs'));
+    this.heading = group.appendChild(make('text', { class: 'grid-heading', y: -6 }));
   }
 
   /**
@@ -40,7 +40,7 @@ export class LogGrid {
     const columns = mayGrow ? withEmptyColumns(used, room) : used;
     const x = rack.x + indent * scale;
     set(this.group, { transform: `translate(${x} ${rack.top}) scale(${scale})` });
-    set(this.heading, { x: -24 - indent });
+    say(set(this.heading, { x: -24 - indent }), 'Logs');
     this.#drawIndexes(columns);
     this.rows.show(servers, ({ name }) => name, (row, server) => {
       const y = (servers.indexOf(server) * rack.pitch) / scale;
