@@ -19,6 +19,7 @@
 
 #include "service/http/http_exchange.h"
 #include "service/http/http_headers.h"
+#include "service/http/http_output.h"
 #include "service/listener/acceptor.h"
 #include "service/listener/complaint.h"
 #include "store/error.h"
@@ -138,13 +139,6 @@ class HttpConnections::Connection final : public HttpAnswer,
     finishing,  // the rest of the response is queued
     draining,   // the last response is sent, and input is discarded
     closed
-  };
-
-  struct Output {
-    std::string head = {};
-    std::string body = {};
-    std::string_view tail = {};
-    std::function<void(bool)> written = {};
   };
 
   void post(auto action) {
@@ -347,16 +341,13 @@ class HttpConnections::Connection final : public HttpAnswer,
   // HTTP/1.0 has no chunks. There the response ends when the connection does.
   void write_piece(std::string piece, std::function<void(bool)> written) {
     const bool chunked = !exchange_.response.http_1_0;
-    Output output = {.body = std::move(piece), .written = std::move(written)};
+    HttpOutput output = {.body = std::move(piece), .written = std::move(written)};
     if (!std::exchange(exchange_.streaming, true)) {
       exchange_.response.keep_alive = exchange_.response.keep_alive && chunked && all_.keep_alive_;
       const char* const framing = chunked ? "Transfer-Encoding: chunked\r\n" : "";
       output.head = exchange_.response.text(200, exchange_.stream_type(), framing);
     }
-    if (chunked && !output.body.empty()) {  // an empty chunk would end the response
-      output.head += fmt::format("{:x}\r\n", output.body.size());
-      output.tail = "\r\n";
-    }
+    if (chunked) output.frame_as_chunk();
     write(std::move(output));
   }
 
@@ -367,7 +358,7 @@ class HttpConnections::Connection final : public HttpAnswer,
     write_last({.head = exchange_.response.text(200, exchange_.stream_type(), "")});
   }
 
-  void write_last(Output output) {
+  void write_last(HttpOutput output) {
     state_ = State::finishing;
     exchange_.left = {};
     output.written = [this](bool ok) {
@@ -383,16 +374,12 @@ class HttpConnections::Connection final : public HttpAnswer,
     write(std::move(output));
   }
 
-  void write(Output output) {
+  void write(HttpOutput output) {
     output_.push_back(std::move(output));
     if (output_.size() == 1) write_front();
   }
 
   void write_front() {
-    const Output& output = output_.front();
-    const std::array<asio::const_buffer, 3> buffers = {
-        asio::buffer(output.head), asio::buffer(output.body),
-        asio::const_buffer(output.tail.data(), output.tail.size())};
     // The timeout applies to each step, so a large response may take as long as it makes progress.
     const auto next_step = [this](error_code error, std::size_t) -> std::size_t {
       if (error) return 0;
@@ -400,7 +387,7 @@ class HttpConnections::Connection final : public HttpAnswer,
       return 256 << 10;
     };
     asio::async_write(
-        stream_, buffers, next_step,
+        stream_, output_.front().buffers(), next_step,
         [self = shared_from_this()](error_code error, std::size_t) { self->on_written(error); });
   }
 
@@ -434,7 +421,7 @@ class HttpConnections::Connection final : public HttpAnswer,
   std::uint64_t body_bytes_ = 0;  // this connection's part of `all_.body_bytes_`
   std::uint64_t drain_bytes_ = std::max(min_drain_bytes, 2 * limits_.body_bytes);
 
-  std::list<Output> output_;  // the first is being written
+  std::list<HttpOutput> output_;  // the first is being written
 };
 
 void HttpConnections::serve(HttpStream stream, bool over_limit) {
