@@ -94,7 +94,7 @@ std::optional<std::string> event_mismatch(const Trace& trace, const Condition& c
   if (meets_condition(matches, condition)) return std::nullopt;
   const std::string servers = to_string(matches.servers);
   if (matches.first && condition.times == 0) {
-    const std::string first = describe_event(trace, *matches.first);
+    std::string first = describe_event(trace, *matches.first);
     if (condition.on == 0) return first;
     return fmt::format("{} ({}); for example, {}", counted(matches.servers.size(), "server"),
                        servers, first);

@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "service/app/drain.h"
 #include "service/http/http_interface.h"
 #include "service/listener/grpc_listener.h"
 #include "service/listener/wildcard.h"
@@ -18,6 +17,7 @@
 #include "service/rpc/reflection_service.h"
 #include "service/rpc/services.h"
 #include "service/runtime/runtime.h"
+#include "service/shutdown/drain.h"
 
 namespace raft::service {
 

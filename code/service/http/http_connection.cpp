@@ -19,7 +19,6 @@
 
 #include "service/http/http_exchange.h"
 #include "service/http/http_headers.h"
-#include "service/http/http_output.h"
 #include "service/listener/acceptor.h"
 #include "service/listener/complaint.h"
 #include "store/error.h"

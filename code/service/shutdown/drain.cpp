@@ -1,4 +1,4 @@
-#include "service/app/drain.h"
+#include "service/shutdown/drain.h"
 
 #include <chrono>
 #include <cstdint>
