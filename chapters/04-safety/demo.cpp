@@ -112,7 +112,8 @@ std::vector<Stage> run_figure_8(const StageSetup& setup) {
 // As in the paper, an entry shows only its term. Ada's also shows her name.
 std::string terms_in_log(const Stage& stage, ServerId server) {
   std::string text;
-  for (const Entry& entry : stage.view(server).log->entries()) {
+  const View view = stage.view(server);
+  for (const Entry& entry : view.log->entries()) {
     text += "[" + to_string(entry.term) + (entry.command.bytes() == booking ? ":Ada]" : "]");
   }
   return text;
