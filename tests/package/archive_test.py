@@ -74,8 +74,8 @@ class Packing(unittest.TestCase):
         self.assertEqual({entry.mode for entry in self.tar if entry.isdir()}, {0o755})
         programs = {Path(entry.name).name: entry.mode for entry in self.tar
                     if entry.isfile() and entry.mode != 0o644}
-        self.assertEqual(programs,
-                         dict.fromkeys(("raft", "main.py", "ask", "certify", "run"), 0o755))
+        self.assertEqual(programs, dict.fromkeys(
+            ("raft", "main.py", "ask", "certify", "run", "copy.sh"), 0o755))
 
     def test_a_failure_keeps_the_last_archive_and_leaves_nothing_else(self):
         before = {file: file.read_bytes() for file in self.output.iterdir()}

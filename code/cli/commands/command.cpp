@@ -7,6 +7,8 @@
 #include <charconv>
 #include <system_error>
 
+#include "cli/files/installation.h"
+
 namespace raft {
 
 CLI::Validator whole_number() {
@@ -37,6 +39,8 @@ void add_mine_option(CLI::App& command) {
           "Run your own code, from this folder or my/database;\n"
           "--mine=FOLDER names another (docs/your-program.md)")
       ->check(CLI::Validator(reject, ""));
+  // It needs the repository, so an installed program leaves it out of the help.
+  if (data_directory()) command.get_option("--mine")->group("");
 }
 
 void add_node_choice(CLI::App& command, NodeChoice& choice) {
