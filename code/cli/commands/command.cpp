@@ -34,13 +34,13 @@ void add_mine_option(CLI::App& command) {
   const auto reject = [](const std::string& /*folder*/) {
     return "to compile your code, run this command through ./learn in the book's repository";
   };
+  const char* const in_repository =
+      "Run your own code, from this folder or my/database;\n"
+      "--mine=FOLDER names another (docs/your-program.md)";
+  const char* const installed = "Run your own code; only in the book's repository";
   command.add_flag("--mine")
-      ->description(
-          "Run your own code, from this folder or my/database;\n"
-          "--mine=FOLDER names another (docs/your-program.md)")
+      ->description(data_directory() ? installed : in_repository)
       ->check(CLI::Validator(reject, ""));
-  // It needs the repository, so an installed program leaves it out of the help.
-  if (data_directory()) command.get_option("--mine")->group("");
 }
 
 void add_node_choice(CLI::App& command, NodeChoice& choice) {
