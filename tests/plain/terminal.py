@@ -47,6 +47,9 @@ class Terminal:
     def run(self, command):
         """The lines that the command prints. Those of background jobs go to the log."""
         script = replace_ports(command, self.ports)
+        if self.shell.args[0] == "zsh":
+            # zsh forgets a job as soon as it exits. Let that happen before `wait` names the job.
+            script = script.replace("; wait %", "; sleep 0.1; wait %")
         if re.search(r"(?<![&>])&(?![&>])", command):
             # Braces around the command would change zsh's job numbers.
             script = f"exec 9>&1 >>'{self.log}' 2>&1\n{script}\nexec >&9 2>&1"
