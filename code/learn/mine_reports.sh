@@ -39,11 +39,35 @@ show_mine_frames() { # show_mine_frames FRAMES: the innermost lines that are the
   done <<<"$1"
 }
 
+is_closing_brace() { # is_closing_brace PLACE: one line from addr2line
+  local place=${1% (discriminator*}
+  [[ $place == "$MINE_FOLDER"/* && ${place##*:} == [1-9]* ]] || return 1
+  [[ $(LC_ALL=C sed -n "${place##*:}p" "${place%:*}") =~ ^[[:space:]]*[}][[:space:]]*(//|$) ]]
+}
+
+# The watchdog can interrupt any instruction, and g++ gives some, such as an implicit constructor
+# call, the line of the function's closing brace. This moves those addresses back to a statement.
+statement_addresses() {
+  local address place
+  addr2line -ape "$MINE_RUN/raft-mine" <"$MINE_RUN/stack" | while IFS=': ' read -r address place; do
+    while is_closing_brace "$place"; do
+      printf -v address '%#x' $((address - 4))
+      place=$(addr2line -e "$MINE_RUN/raft-mine" "$address")
+    done
+    echo "$address"
+  done
+}
+
+mine_frames() { # mine_frames SIGNAL: each frame's function and place, innermost first
+  if [[ $1 == XCPU ]]; then statement_addresses; else cat "$MINE_RUN/stack"; fi |
+    addr2line -Cfi -e "$MINE_RUN/raft-mine"
+}
+
 # report_mine_crash SIGNAL: exits with 1, unless the signal came from outside.
 report_mine_crash() {
   [[ $1 =~ ^(ABRT|BUS|FPE|ILL|SEGV|TRAP|XCPU)$ ]] || return 0
   local frames places problem="crashed with SIG$1" remedy='Check the values that it uses.'
-  frames=$(addr2line -Cfi -e "$MINE_RUN/raft-mine" 2>/dev/null <"$MINE_RUN/stack") || true
+  frames=$(mine_frames "$1" 2>/dev/null) || true
   places=$(show_mine_frames "$frames")
   case $1:${frames%%"$MINE_FOLDER"/*} in # the calls inside the reader's innermost line
     XCPU:*)

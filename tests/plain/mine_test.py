@@ -146,6 +146,9 @@ class Mistakes(MineTest):
             "ticks = *leader;": "empty std::optional",
             "while (role == Role::follower) ++ticks;": "endless loop",
             "while (role == Role::follower) log.push_back({});": "endless loop",
+            # g++ attributes the implicit call of A() to the closing brace of start_election.
+            "{ struct A { A() { while (true) {} } ~A() {} }; struct B { int n; A a; }; "
+            "std::vector<B>().push_back({}); }": "endless loop",
             "start_election();": "endless recursion",
             "throw 1;": "crashed",
         }
@@ -161,6 +164,8 @@ class Mistakes(MineTest):
                 report = self.mine("shell", typed="timeout S1\n", status=1)
                 self.assertIn(problem, report)
                 self.assertIn(f"{self.folder.name}/{places[number]}\n", report)
+                if problem == "endless loop":
+                    self.assertNotRegex(report, r"\n +}\n")
                 if problem != "endless recursion":  # only the main thread survives a stack overflow
                     self.assertIn(problem, self.mine("campaign", "--jobs", "2", status=1))
 
