@@ -343,5 +343,15 @@ class Exemptions(RepositoryTest):
             new_files(self.scratch, self.baseline, [])
 
 
+class Apt(unittest.TestCase):
+    def test_it_waits_for_a_lock_and_reports_other_errors(self):
+        marker = Path(self.enterContext(tempfile.TemporaryDirectory()), "tried")
+        apt = 'mkdir "$0" 2>/dev/null && echo "E: Could not get lock" || echo "E: No space"; exit 1'
+        with mock.patch("time.sleep"), contextlib.redirect_stdout(io.StringIO()) as printed:
+            with self.assertRaisesRegex(LintError, "failed:\nE: No space"):
+                install.run_apt(["sh", "-c", apt, str(marker)])
+        self.assertIn("Waiting for another program", printed.getvalue())
+
+
 if __name__ == "__main__":
     unittest.main()
