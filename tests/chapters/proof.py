@@ -29,8 +29,9 @@ CACHING_COMPILER = """#!/usr/bin/env bash
 [[ " $* " =~ \\ -o\\ ([a-z]+)\\  ]] || exit 2
 program=${BASH_REMATCH[1]} variable=CACHED_${BASH_REMATCH[1]}
 [[ ! -f ${!variable} ]] || exec cp "${!variable}" "$program"
-"$COMPILER" -include "$STANDARD_HEADERS" "$@" && cp "$program" "${!variable}.$$" &&
-  mv "${!variable}.$$" "${!variable}"
+# clang rejects the precompiled headers when `run` tries again with exceptions.
+[[ " $* " != *" -fno-exceptions "* ]] || set -- -include "$STANDARD_HEADERS" "$@"
+"$COMPILER" "$@" && cp "$program" "${!variable}.$$" && mv "${!variable}.$$" "${!variable}"
 """
 
 
