@@ -2,12 +2,11 @@
 
 #include <algorithm>
 #include <atomic>
-#include <future>
+#include <list>
 #include <map>
 #include <mutex>
 #include <thread>
 #include <utility>
-#include <vector>
 
 #include "core/ensure.h"
 
@@ -60,17 +59,25 @@ class Runs {
   CampaignResult result_;
 };
 
+// Xcode 16 has no std::jthread. With std::async, an exception would unwind the stack, which --mine
+// needs to find the line that threw it.
+class JoiningThread {
+ public:
+  explicit JoiningThread(Runs& runs) : thread_([&runs] { runs.work(); }) {}
+  ~JoiningThread() { thread_.join(); }
+
+ private:
+  std::thread thread_;
+};
+
 }  // namespace
 
 CampaignResult run_campaign(const CampaignPlan& plan, const CampaignWatch& watch) {
   ensure(plan.node != nullptr, "a campaign with a node");
   Runs runs(plan, watch);
   {
-    // Each future joins its thread when it is destroyed. Xcode 16 has no std::jthread.
-    std::vector<std::future<void>> threads;
-    for (unsigned i = 1; i < std::max(plan.jobs, 1u); ++i) {
-      threads.push_back(std::async(std::launch::async, [&runs]() noexcept { runs.work(); }));
-    }
+    std::list<JoiningThread> threads;
+    for (unsigned i = 1; i < plan.jobs; ++i) threads.emplace_back(runs);
     runs.work();
   }
   return std::move(runs).result();

@@ -169,6 +169,15 @@ class Mistakes(MineTest):
                 if problem != "endless recursion":  # only the main thread survives a stack overflow
                     self.assertIn(problem, self.mine("campaign", "--jobs", "2", status=1))
 
+    def test_an_exception_in_a_worker_thread_names_its_line(self):
+        self.copy(3)
+        self.edit("#pragma once", "#pragma once\n#include <thread>\n"
+                  "inline const auto main_thread = std::this_thread::get_id();")
+        place = self.edit("++current_term;", "++current_term; "
+                          "if (std::this_thread::get_id() != main_thread) ticks = log.at(-1).term;")
+        report = self.mine("campaign", "--jobs", "4", status=1)
+        self.assertRegex(report, f"(?s)out of range.*{place}\n")
+
 
 if __name__ == "__main__":
     unittest.main()
