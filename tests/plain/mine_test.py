@@ -170,12 +170,12 @@ class Mistakes(MineTest):
                     self.assertIn(problem, self.mine("campaign", "--jobs", "2", status=1))
 
     def test_an_exception_in_a_worker_thread_names_its_line(self):
-        self.copy(3)
+        self.copy(4)  # an earlier program could violate an invariant before a worker starts
         self.edit("#pragma once", "#pragma once\n#include <thread>\n"
                   "inline const auto main_thread = std::this_thread::get_id();")
         place = self.edit("++current_term;", "++current_term; "
                           "if (std::this_thread::get_id() != main_thread) ticks = log.at(-1).term;")
-        report = self.mine("campaign", "--jobs", "4", status=1)
+        report = self.mine("campaign", "--jobs", "4", "--seeds", "10000", status=1)
         self.assertRegex(report, f"(?s)out of range.*{place}\n")
 
 
