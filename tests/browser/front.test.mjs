@@ -225,9 +225,10 @@ for (const [width, height] of [
   [390, 844],
   [820, 1180],
   [1366, 768],
+  [1366, 650], // the same screen without the browser's toolbars
 ]) {
   const viewport = { width, height };
-  scene(`at ${width} pixels nothing moves but the run`, { viewport }, async (page) => {
+  scene(`at ${width}x${height} nothing moves but the run`, { viewport }, async (page) => {
     const size = () => page.locator('.raft-trial').evaluate((trial) => trial.offsetHeight);
     const first = await size();
     const lever = await page.locator('.trial-switch').boundingBox();
