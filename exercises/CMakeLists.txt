@@ -199,9 +199,13 @@ file(GLOB pipe CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/own-raft/pipe/*.cpp
 add_library(own-raft-pipe STATIC EXCLUDE_FROM_ALL ${pipe})
 target_include_directories(own-raft-pipe PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}/own-raft/pipe)
 target_link_libraries(own-raft-pipe PRIVATE own-raft-levels)
+set(checkout ${PROJECT_SOURCE_DIR})
+if(ZIG_TARGET)
+  set(checkout .) # an archive runs on another machine, without the packager's checkout
+endif()
 foreach(library own-raft-levels own-raft-battery own-raft-pipe)
   optimise(-O1 ${library})
-  target_compile_definitions(${library} PRIVATE RAFT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+  target_compile_definitions(${library} PRIVATE RAFT_SOURCE_DIR="${checkout}")
 endforeach()
 
 function(own_raft_target target with)

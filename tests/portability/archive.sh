@@ -73,6 +73,9 @@ test_in_minimal_root() { # test_in_minimal_root ARCHIVE
   as_student ./raft demo 2 >/dev/null || fail "a demo does not run without Python"
   output=$(as_student ./raft exercise 2>&1) || true
   [[ $output == *"need Python 3.11"* ]] || fail "without Python, the tutor printed: $output"
+  as_student cp bin/raft copy
+  output=$(as_student ./copy own-raft --command true --level 1 2>&1) || true
+  [[ $output == *"run the original"* ]] || fail "a copy of raft printed: $output"
 
   as_root sh -c 'apt-get update && apt-get install --yes --no-install-recommends python3' \
     >"$work/apt.log" 2>&1 || { tail -n 30 "$work/apt.log" >&2 && fail "installing Python"; }
@@ -103,6 +106,9 @@ for system in "${systems[@]}"; do
   for file in book/_static/playground/raft-module.js licenses/{libcxx,musl,fmt,cli11}.txt; do
     [[ -s $top/$file ]] || fail "the archive has no $file"
   done
+  if grep -rlF "$PWD/code/" "$top" >&2 || grep -lzxF "$PWD" "$top/bin/raft" >&2; then
+    fail "these files contain the path of the checkout"
+  fi
   python3 -B tests/house/links.py "$top/book" || fail "the book has broken links"
   if [[ $system == linux-x86_64 ]]; then
     test_in_minimal_root "${files[$system]}"

@@ -103,7 +103,10 @@ std::expected<std::vector<Level>, std::string> read_levels(const Path& folder, c
     if (!level) return std::unexpected(level.error());
     levels.push_back(*std::move(level));
   }
-  if (levels.empty()) return std::unexpected(folder.string() + " contains no levels");
+  if (levels.empty()) {
+    return std::unexpected(folder.string() +
+                           " contains no levels; if this program is a copy, run the original");
+  }
   return levels;
 }
 
