@@ -49,6 +49,8 @@ if(OPENSSL_FOUND) # only chapter 12's version needs it
     target_link_libraries(plain-${program}-security PRIVATE ssl crypto)
   endforeach()
   plain_test(security security_test.py -v)
+  plain_test(security_quick security_test.py -v Senders Handshake.test_no_certificate
+    Permissions.test_each_kind_of_request Permissions.test_the_client_acts_as_its_user)
   plain_test(kill_security kill_test.py
     --seed 5 --tls --server $<TARGET_FILE:plain-server-security>)
   plain_program(plain-server-final final/server.cpp)

@@ -134,7 +134,7 @@ class RealTable(unittest.TestCase):
                           if checks_something(area) and name not in run], [])
 
     def test_the_default_area_tests_what_the_book_teaches_and_raftd(self) -> None:
-        for test in ("plain.programs", "plain.security", "house.quick_start", "election.A.b",
+        for test in ("plain.programs", "plain.security_quick", "house.quick_start", "election.A.b",
                      "replication.A.b", "safety.A.b", "membership.A.b", "smoke.raftd", "store.A.b",
                      "security.A.b", "compaction.A.b", "clients.A.b", "availability.A.b",
                      "cli.demos", "plain.mine_run", "exercises.1-1-solution",
