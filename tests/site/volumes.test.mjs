@@ -108,6 +108,23 @@ for (const volume of volumes) {
     assert.deepEqual(listed.filter((id) => !inPdf.has(id)), []);
   });
 
+  test(`each list in ${volume}.pdf fits its numbers`, { skip: missing || skip }, async () => {
+    const page = await emptyPage();
+    await page.emulateMedia({ media: 'print' });
+    await page.goto(pathToFileURL(join(build, `book/single/${contents[volume]}.html`)).href);
+    const lists = await page.locator('article ol:visible').evaluateAll((ols) => ols.map((list) => {
+      const pen = document.createElement('canvas').getContext('2d');
+      pen.font = getComputedStyle(list).font;
+      const marker = `${list.start + list.children.length - 1}. `;
+      const room = list.lastElementChild.getBoundingClientRect().left
+        - list.closest('article').getBoundingClientRect().left;
+      return { text: list.innerText.slice(0, 40), fits: pen.measureText(marker).width <= room };
+    }));
+    await page.close();
+    assert.ok(lists.length > 0);
+    assert.deepEqual(lists.filter((list) => !list.fits), []);
+  });
+
   test(`each link in ${volume}.epub has a target in that volume`, { skip }, () => {
     const pages = formats.EPUB(volume);
     const dead = [...pages].flatMap(([name, html]) => links(html).filter((link) => {
