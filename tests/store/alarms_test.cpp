@@ -15,8 +15,8 @@ TEST(AStoreWithoutSpace, StillShrinksAndStillReads) {
   Client client;
   client.put("a");
   client.put("b");
-  client.ask(LeaseGrant{.id = 7, .ttl = 1});
-  client.ask(full);
+  client.apply(LeaseGrant{.id = 7, .ttl = 1});
+  client.apply(full);
   EXPECT_EQ(client.refused(Put{.key = "a"}), Error::no_space);
   EXPECT_EQ(client.refused(Txn{.failure = {{Put{.key = "a"}}}}), Error::no_space);
   EXPECT_EQ(client.refused(LeaseGrant{.ttl = 1}), Error::no_space);
@@ -25,25 +25,25 @@ TEST(AStoreWithoutSpace, StillShrinksAndStillReads) {
   EXPECT_TRUE(client.ask(Txn{.success = {{DeleteRange{.key = "b"}}}}));
   EXPECT_TRUE(client.ask(LeaseRevoke{.id = 7}));
   EXPECT_TRUE(client.ask(Compact{.revision = 3}));
-  client.ask(ClearAlarm{full.alarm});
+  client.apply(ClearAlarm{full.alarm});
   EXPECT_TRUE(client.ask(Put{.key = "a"}));
 }
 
 TEST(ACorruptStore, SaysNothingAtAll) {
   Client client;
   client.put("a");
-  client.ask(corrupt);
+  client.apply(corrupt);
   EXPECT_EQ(client.refused(Put{.key = "a"}), Error::corrupt);
   EXPECT_EQ(client.refused(DeleteRange{.key = "a"}), Error::corrupt);
   EXPECT_EQ(client.look(Range{.key = "a"}).error(), Error::corrupt);
-  client.ask(ClearAlarm{corrupt.alarm});
+  client.apply(ClearAlarm{corrupt.alarm});
   EXPECT_EQ(client.get("a").version, 1);
 }
 
 TEST(AnAlarm, StaysUntilEachMemberThatRaisedItHasClearedIt) {
   Client client;
-  client.ask(full);
-  client.ask(full);
+  client.apply(full);
+  client.apply(full);
   const RaiseAlarm other{{.member = 2, .type = AlarmType::no_space}};
   EXPECT_EQ(client.ask<AlarmResponse>(other).alarms, std::vector{other.alarm});
   EXPECT_EQ(client.store.alarms(), (std::vector{other.alarm, full.alarm}));
@@ -64,7 +64,7 @@ TEST(ARequest, SaysHowMuchLargerItMakesTheStore) {
   const std::uint64_t before = client.store.bytes();
   const Put put{.key = "key", .value = "value"};
   const Txn txn{.success = {{put}}, .failure = {{Put{.key = "k"}}}};
-  client.ask(put);
+  client.apply(put);
   EXPECT_EQ(client.store.bytes(), before + space_for(put));
   EXPECT_EQ(space_for(txn), space_for(put)) << "the larger branch";
   EXPECT_EQ(space_for(DeleteRange{.key = "key"}), 0u);

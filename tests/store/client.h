@@ -28,6 +28,11 @@ struct Client {
   Body ask(const Request& request) {
     return body<Body>(ask(request));
   }
+  /// Fails the test if the store rejects the request.
+  void apply(const Request& request) {
+    const Answer answer = ask(request);
+    EXPECT_TRUE(answer) << describe(answer.error()).text;
+  }
   /// Why it was refused; the test fails if it was not.
   Error refused(const Request& request) {
     const Store before = store;

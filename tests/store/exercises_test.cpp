@@ -36,8 +36,8 @@ Client lockers() {
   client.put("locker3", "Ada");
   client.put("locker7", "Ben");
   client.remove("locker3");
-  client.ask(Txn{.success = {{Put{.key = "locker3", .value = "Cleo"}},
-                             {Put{.key = "locker7", .value = "Cleo"}}}});
+  client.apply(Txn{.success = {{Put{.key = "locker3", .value = "Cleo"}},
+                               {Put{.key = "locker7", .value = "Cleo"}}}});
   client.remove("locker7");
   return client;
 }
@@ -80,7 +80,7 @@ TEST(FourDisplays, HearWhatTheExerciseSays) {
                               heard(client.store, {.key = "locker7", .start_revision = 4}) + "\n"));
   EXPECT_THAT(page, HasSubstr("C   3 Ada (2)   7 Ben (3)   3 free (4)   3 Cleo (5)   ✂   " +
                               heard(client.store, both_from(6)) + "\n"));
-  client.ask(Compact{.revision = 5});
+  client.apply(Compact{.revision = 5});
   EXPECT_THAT(page, HasSubstr("D   3 Ada (2)   7 Ben (3)   ✂   " +
                               heard(client.store, both_from(4)) + "\n"));
 }
@@ -119,7 +119,7 @@ struct Takeover {
     const LeaseDeadlines clock(client.store.leases(), counts_from);
     for (LeaseDeadlines::Time now = 14s;; now += 1s) {
       if (clock.expired(now).empty()) continue;
-      client.ask(LeaseRevoke{.id = lease});
+      client.apply(LeaseRevoke{.id = lease});
       return static_cast<int>(now / 1s);
     }
   }

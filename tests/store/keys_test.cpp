@@ -66,11 +66,11 @@ TEST(APut, AnswersWithWhatWasThereIfAsked) {
 
 TEST(APut, CanKeepTheValueOrTheLease) {
   Client client;
-  client.ask(LeaseGrant{.id = 7, .ttl = 10});
+  client.apply(LeaseGrant{.id = 7, .ttl = 10});
   client.put("a", "1", 7);
-  client.ask(Put{.key = "a", .value = "2", .ignore_lease = true});
+  client.apply(Put{.key = "a", .value = "2", .ignore_lease = true});
   EXPECT_EQ(client.get("a").lease, 7);
-  client.ask(Put{.key = "a", .ignore_value = true});
+  client.apply(Put{.key = "a", .ignore_value = true});
   EXPECT_EQ(client.get("a").value, "2");
   EXPECT_EQ(client.get("a").lease, 0);
 }
@@ -113,7 +113,7 @@ TEST(ACompaction, ForgetsWhatWasSupersededAndKeepsTheState) {
   client.put("b", "1");
   client.remove("b");
   client.put("a", "3");
-  client.ask(Compact{.revision = 5});
+  client.apply(Compact{.revision = 5});
   EXPECT_EQ(client.look(Range{.key = "a", .revision = 4}).error(), Error::compacted);
   EXPECT_EQ(client.get("a", 5).value, "2");
   EXPECT_EQ(client.get("a").value, "3");
@@ -127,7 +127,7 @@ TEST(ACompaction, FreesWhatItForgets) {
   for (int i = 0; i < 1000; ++i) client.put("a");
   for (int i = 0; i < 1000; ++i) client.put("b" + std::to_string(i));
   client.remove("b", "c");
-  client.ask(Compact{.revision = client.put("a")});
+  client.apply(Compact{.revision = client.put("a")});
   for (int i = 0; i < 3; ++i) client.store.tidy();
   EXPECT_EQ(client.store.bytes(), with_one);
 }
@@ -136,7 +136,7 @@ TEST(ACompaction, FreesALittleAtATime) {
   Client client;
   for (int i = 0; i < 5000; ++i) client.put("a");
   const std::size_t before = client.store.keys().history().size();
-  client.ask(Compact{.revision = client.store.revision()});
+  client.apply(Compact{.revision = client.store.revision()});
   EXPECT_GT(client.store.keys().history().size(), before / 2);
   EXPECT_EQ(client.refused(Compact{.revision = 5}), Error::compacted) << "at once";
   for (int i = 0; i < 5; ++i) client.store.tidy();
@@ -147,16 +147,16 @@ TEST(Servers, AnswerTheSameHoweverMuchTheyHaveTidied) {
   Client busy;
   Client idle;
   const auto both = [&](const Request& request) {
-    busy.ask(request);
-    idle.ask(request);
+    busy.apply(request);
+    idle.apply(request);
     for (int i = 0; i < 10; ++i) idle.store.tidy();
     EXPECT_EQ(busy.store.hash(), idle.store.hash());
   };
   for (int round = 0; round < 3; ++round) {
     for (int i = 0; i < 1500; ++i) {
       const Put put{.key = std::to_string(i % 400), .value = std::to_string(i)};
-      busy.ask(put);
-      idle.ask(put);
+      busy.apply(put);
+      idle.apply(put);
     }
     both(DeleteRange{.key = "1", .range_end = "2"});
     both(Compact{.revision = busy.store.revision() - round});
@@ -173,9 +173,9 @@ TEST(ADeletion, IsForgottenOnceNoWatchCanBeginThere) {
   client.put("a");
   client.remove("a");
   client.put("b");
-  client.ask(Compact{.revision = 3});
+  client.apply(Compact{.revision = 3});
   EXPECT_EQ(client.store.keys().history().size(), 2u);
-  client.ask(Compact{.revision = 4});
+  client.apply(Compact{.revision = 4});
   EXPECT_EQ(client.store.keys().history().size(), 1u);
 }
 
@@ -185,7 +185,7 @@ TEST(ACompaction, GoesForwardOnlyAndNotIntoTheFuture) {
   client.put("a");
   EXPECT_EQ(client.refused(Compact{.revision = 4}), Error::future_revision);
   EXPECT_EQ(client.refused(Compact{}), Error::compacted);
-  client.ask(Compact{.revision = 3});
+  client.apply(Compact{.revision = 3});
   EXPECT_EQ(client.refused(Compact{.revision = 3}), Error::compacted);
   EXPECT_EQ(client.refused(Compact{.revision = 2}), Error::compacted);
 }

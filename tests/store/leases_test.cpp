@@ -18,7 +18,7 @@ using Ids = std::vector<LeaseId>;
 
 TEST(ALease, TakesItsKeysWithItInOneRevision) {
   Client client;
-  client.ask(LeaseGrant{.id = 7, .ttl = 10});
+  client.apply(LeaseGrant{.id = 7, .ttl = 10});
   client.put("a", "1", 7);
   client.put("b", "1", 7);
   client.put("c");
@@ -30,20 +30,20 @@ TEST(ALease, TakesItsKeysWithItInOneRevision) {
 
 TEST(ALease, WithoutKeysEndsWithoutARevision) {
   Client client;
-  client.ask(LeaseGrant{.id = 7, .ttl = 10});
+  client.apply(LeaseGrant{.id = 7, .ttl = 10});
   EXPECT_EQ(client.ask(LeaseRevoke{.id = 7})->revision, 1);
 }
 
 TEST(ALease, LosesAKeyThatIsPutAnewOrDeleted) {
   Client client;
-  client.ask(LeaseGrant{.id = 7, .ttl = 10});
-  client.ask(LeaseGrant{.id = 8, .ttl = 10});
+  client.apply(LeaseGrant{.id = 7, .ttl = 10});
+  client.apply(LeaseGrant{.id = 8, .ttl = 10});
   for (const char* key : {"a", "b", "c", "d"}) client.put(key, "1", 7);
   client.put("a");
   client.put("b", "2", 8);
   client.remove("c");
   EXPECT_EQ(client.store.leases().keys_of(7), std::vector<std::string>{"d"});
-  client.ask(LeaseRevoke{.id = 7});
+  client.apply(LeaseRevoke{.id = 7});
   EXPECT_EQ(client.names({.key = "a", .range_end = to_the_last}), "a b");
 }
 
@@ -56,7 +56,7 @@ TEST(ALease, HasTheIdThatWasAskedForOrOneThatWasNeverThere) {
     const LeaseId id = client.ask<LeaseGrantResponse>(LeaseGrant{.ttl = 10}).id;
     EXPECT_GT(id, 0);
     EXPECT_TRUE(ids.insert(id).second);
-    client.ask(LeaseRevoke{.id = id});
+    client.apply(LeaseRevoke{.id = id});
   }
 }
 
@@ -91,11 +91,11 @@ TEST(ALeader, GivesALeaseAllOfItsTimeWhenItsClientIsHeard) {
 
 TEST(ANewLeader, BeginsWhereTheLogSaysThatTheLastOneWas) {
   Client client;
-  client.ask(LeaseGrant{.id = 1, .ttl = 100});
-  client.ask(LeaseGrant{.id = 2, .ttl = 100});
+  client.apply(LeaseGrant{.id = 1, .ttl = 100});
+  client.apply(LeaseGrant{.id = 2, .ttl = 100});
   const LeaseDeadlines old_leader(client.store.leases(), 0s);
-  client.ask(LeaseGrant{.id = 3, .ttl = 100});
-  client.ask(old_leader.checkpoint(60s));
+  client.apply(LeaseGrant{.id = 3, .ttl = 100});
+  client.apply(old_leader.checkpoint(60s));
   const LeaseDeadlines new_leader(client.store.leases(), 1000s);
   EXPECT_EQ(new_leader.remaining(1, 1000s), 40);
   EXPECT_EQ(new_leader.remaining(3, 1000s), 100) << "it was not written down";

@@ -48,17 +48,17 @@ struct Cluster {
 
 TEST(AServer, HasItsStoreBackAfterARestart) {
   Cluster cluster;
-  cluster.execute(LeaseGrant{.id = 7, .ttl = 10});
+  ASSERT_TRUE(cluster.execute(LeaseGrant{.id = 7, .ttl = 10}));
   for (int i = 0; i < 35; ++i) {
     ASSERT_TRUE(cluster.execute(Put{.key = std::to_string(i), .lease = i % 2 == 0 ? 7 : 0}));
   }
   const Store before = cluster.member.machine();
   EXPECT_GT(cluster.member.node().log.start(), LogIndex{10}) << "a snapshot took its place";
   cluster.member = cluster.start();
-  cluster.execute(Compact{.revision = 2});
+  ASSERT_TRUE(cluster.execute(Compact{.revision = 2}));
   EXPECT_EQ(cluster.member.machine().hash()->revision, before.revision());
   EXPECT_EQ(cluster.member.machine().leases(), before.leases());
-  cluster.execute(LeaseRevoke{.id = 7});
+  ASSERT_TRUE(cluster.execute(LeaseRevoke{.id = 7}));
   EXPECT_EQ(cluster.member.machine().keys().revision(), before.revision() + 1);
 }
 

@@ -13,16 +13,16 @@ static_assert(SnapshotableMachine<Store> && ReadableMachine<Store>);
 
 Client used_store() {
   Client client;
-  for (LeaseId id = 1; id <= 3; ++id) client.ask(LeaseGrant{.id = id, .ttl = 10 * id});
-  client.ask(LeaseGrant{.ttl = 5});
-  client.ask(LeaseCheckpoint{.remaining = {{.id = 2, .ttl = 4}}});
+  for (LeaseId id = 1; id <= 3; ++id) client.apply(LeaseGrant{.id = id, .ttl = 10 * id});
+  client.apply(LeaseGrant{.ttl = 5});
+  client.apply(LeaseCheckpoint{.remaining = {{.id = 2, .ttl = 4}}});
   for (int i = 0; i < 300; ++i) {
     client.put("key" + std::to_string(i % 70), std::string(static_cast<std::size_t>(i), 'v'),
                i % 4);
   }
   client.remove("key1", "key2");
-  client.ask(Compact{.revision = 100});
-  client.ask(RaiseAlarm{{.member = 1, .type = AlarmType::no_space}});
+  client.apply(Compact{.revision = 100});
+  client.apply(RaiseAlarm{{.member = 1, .type = AlarmType::no_space}});
   return client;
 }
 
@@ -69,16 +69,16 @@ TEST(ARestoredStore, GoesOnAsTheOtherDoes) {
 TEST(AStoresImage, IsOfOneMomentWhileWritesGoOn) {
   Client client = used_store();
   const Store then = client.store;
-  client.ask(ClearAlarm{client.store.alarms().front()});
+  client.apply(ClearAlarm{client.store.alarms().front()});
   client.store = then;
   ImageOf<Store> image(client.store);
   std::string bytes = image.next(50);
-  client.ask(ClearAlarm{client.store.alarms().front()});
+  client.apply(ClearAlarm{client.store.alarms().front()});
   for (int i = 0; i < 200; ++i) {
     client.put("key" + std::to_string(i));
     bytes += image.next(50);
   }
-  client.ask(Compact{.revision = client.store.revision()});
+  client.apply(Compact{.revision = client.store.revision()});
   bytes += all_of(std::move(image), 1000);
   EXPECT_EQ(restored(bytes), then);
 }
@@ -118,7 +118,7 @@ TEST(AHash, OfARevisionStaysWhileTheStoreGoesOn) {
   EXPECT_NE(client.store.hash()->hash, then->hash);
   EXPECT_EQ(client.store.hash(3), then);
   EXPECT_EQ(client.store.hash(5).error(), Error::future_revision);
-  client.ask(Compact{.revision = 4});
+  client.apply(Compact{.revision = 4});
   EXPECT_EQ(client.store.hash(3).error(), Error::compacted);
 }
 

@@ -66,7 +66,7 @@ TEST(ATransaction, SeesWhatItHasWritten) {
 
 TEST(ACondition, ComparesWhatItIsAskedTo) {
   Client client;
-  client.ask(LeaseGrant{.id = 7, .ttl = 10});
+  client.apply(LeaseGrant{.id = 7, .ttl = 10});
   client.put("x");
   client.put("a", "1");
   client.put("a", "2", 7);
@@ -109,7 +109,7 @@ TEST(ACondition, OfARangeHoldsForEachKey) {
 TEST(ANestedTransaction, DecidesByTheStateBeforeTheWhole) {
   Client client;
   const Txn inner{.compare = {version_of("a", 0)}, .success = {put("b")}, .failure = {put("c")}};
-  client.ask(Txn{.success = {put("a"), {inner}}});
+  client.apply(Txn{.success = {put("a"), {inner}}});
   EXPECT_EQ(client.names({.key = "a", .range_end = to_the_last}), "a b");
   EXPECT_EQ(client.store.revision(), 2);
 }
@@ -118,7 +118,7 @@ TEST(ATransaction, IsDoneWholeOrNotAtAll) {
   Client client;
   client.put("a");
   client.put("a");
-  client.ask(Compact{.revision = 3});
+  client.apply(Compact{.revision = 3});
   const Operation bad_lease{Put{.key = "z", .lease = 5}};
   const Operation keeps_nothing{Put{.key = "z", .ignore_value = true}};
   EXPECT_EQ(client.refused(Txn{.success = {put("b"), bad_lease}}), Error::lease_not_found);

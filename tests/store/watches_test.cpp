@@ -19,16 +19,15 @@ struct Watcher : Client {
 
   Watches watches;
 
-  Answer ask(const Request& request) {
-    Answer answer = Client::ask(request);
+  void apply(const Request& request) {
+    Client::apply(request);
     watches.applied(store);
-    return answer;
   }
   void put(std::string key, std::string value = "v") {
-    ask(Put{.key = std::move(key), .value = std::move(value)});
+    apply(Put{.key = std::move(key), .value = std::move(value)});
   }
   void remove(std::string key, std::string range_end = "") {
-    ask(DeleteRange{.key = std::move(key), .range_end = std::move(range_end)});
+    apply(DeleteRange{.key = std::move(key), .range_end = std::move(range_end)});
   }
   // What the server says first.
   WatchResponse watch(WatchCreate wanted) {
@@ -71,7 +70,7 @@ TEST(AWatch, IsToldOfWhatHappensFromNowOn) {
 TEST(AWatch, OfARangeIsToldOfAllItsKeysInOrder) {
   Watcher watcher;
   watcher.watch({.key = "b", .range_end = "d"});
-  watcher.ask(Txn{.success = {{Put{.key = "c", .value = "1"}}, {Put{.key = "b", .value = "1"}}}});
+  watcher.apply(Txn{.success = {{Put{.key = "c", .value = "1"}}, {Put{.key = "b", .value = "1"}}}});
   watcher.put("d");
   watcher.remove("a", to_the_last);
   EXPECT_EQ(watcher.told(), "c=1@2 b=1@2 -b@4 -c@4");
@@ -142,7 +141,7 @@ TEST(AWatch, IsToldWhatWasThereBefore) {
 TEST(AWatch, EndsIfItsPastIsForgotten) {
   Watcher watcher;
   for (int i = 0; i < 4; ++i) watcher.put("a");
-  watcher.ask(Compact{.revision = 4});
+  watcher.apply(Compact{.revision = 4});
   watcher.watch({.key = "a", .start_revision = 3});
   EXPECT_EQ(watcher.next(),
             (WatchResponse{.revision = 5, .id = 0, .canceled = true, .compact_revision = 4}));
@@ -155,7 +154,7 @@ TEST(AWatch, MayBeginAtTheCompactedRevisionEvenIfThatIsADeletion) {
   watcher.put("a", "1");
   watcher.remove("a");
   watcher.put("b", "1");
-  watcher.ask(Compact{.revision = 3});
+  watcher.apply(Compact{.revision = 3});
   watcher.watch({.key = "a", .range_end = "c", .start_revision = 3, .prev_kv = true});
   const std::vector<Event> events = watcher.next().events;
   ASSERT_EQ(events.size(), 2u);
@@ -167,7 +166,7 @@ TEST(AWatch, ThatHasNothingToHearIsNotHurtByACompaction) {
   Watcher watcher;
   watcher.watch({.key = "a"});
   for (int i = 0; i < 5; ++i) watcher.put("b");
-  watcher.ask(Compact{.revision = 6});
+  watcher.apply(Compact{.revision = 6});
   watcher.put("a", "1");
   EXPECT_EQ(watcher.told(), "a=1@7");
 }
@@ -181,7 +180,7 @@ TEST(AWatch, EndsIfASnapshotHasSkippedWhatItWasToHear) {
   lucky.store = elsewhere.store;
   lucky.watches.applied(lucky.store);
   EXPECT_EQ(lucky.next().events.size(), 5u);
-  elsewhere.ask(Compact{.revision = 5});
+  elsewhere.apply(Compact{.revision = 5});
   watcher.store = elsewhere.store;
   EXPECT_EQ(watcher.watches.applied(watcher.store), std::vector{stream});
   EXPECT_EQ(watcher.next().compact_revision, 5);
@@ -189,7 +188,7 @@ TEST(AWatch, EndsIfASnapshotHasSkippedWhatItWasToHear) {
 
 void compact(Watcher& watcher, Revision revision) {
   watcher.watches.before_compaction(watcher.store, revision);
-  ASSERT_TRUE(watcher.ask(Compact{.revision = revision}));
+  watcher.apply(Compact{.revision = revision});
 }
 
 TEST(BeforeCompaction, KeepsAQuietWatchWhoseServerAppliesSeveralEntriesAtOnce) {
@@ -209,7 +208,7 @@ TEST(BeforeCompaction, BuffersUndeliveredEventsWithTheirPreviousValues) {
   watcher.put("a", std::string(5'000, '1'));
   watcher.Client::remove("a");
   EXPECT_EQ(watcher.watches.before_compaction(watcher.store), std::vector{stream});
-  watcher.ask(Compact{.revision = 4});
+  watcher.apply(Compact{.revision = 4});
   EXPECT_GT(watcher.watches.bytes(stream), idle + 5'000);
 
   watcher.watches.request_progress(stream);
@@ -264,7 +263,7 @@ TEST(ASlowReader, HearsEverythingWholeRevisionsAtATime) {
   watcher.watch({.key = "a", .range_end = "c"});
   const Operation a{Put{.key = "a", .value = std::string(80, 'a')}};
   const Operation b{Put{.key = "b", .value = std::string(80, 'b')}};
-  for (int i = 0; i < 3; ++i) watcher.ask(Txn{.success = {a, b}});
+  for (int i = 0; i < 3; ++i) watcher.apply(Txn{.success = {a, b}});
   for (Revision revision = 2; revision <= 4; ++revision) {
     const WatchResponse response = watcher.next();
     EXPECT_EQ(response.revision, revision) << "and not further";
@@ -278,7 +277,7 @@ TEST(ASlowReader, CanHearALargeRevisionInFragments) {
   Watcher watcher(100);
   watcher.watch({.key = "a", .range_end = "c", .fragment = true});
   const std::string large(80, 'a');
-  watcher.ask(Txn{.success = {{Put{.key = "a", .value = large}}, {Put{.key = "b"}}}});
+  watcher.apply(Txn{.success = {{Put{.key = "a", .value = large}}, {Put{.key = "b"}}}});
   const WatchResponse first = watcher.next();
   EXPECT_TRUE(first.fragment);
   EXPECT_EQ(first.events.size(), 1u);
