@@ -52,7 +52,7 @@ TOOLS = {
         esac""",
     "apt-get": '[ ! -e offline ]',
     "dpkg": '[ "$1" != -x ] || { mkdir -p "$3/usr/bin"; cp tools/sudo "$3/usr/bin/etcd"; }',
-    "sudo": 'exec "$@"',
+    "sudo": '[ "$1" != -n ] || shift; exec "$@"',
     "dpkg-query": '[ ! -e bare ] || exit 1; for p; do echo "$p installed"; done',
 }
 
