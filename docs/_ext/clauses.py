@@ -31,6 +31,10 @@ def clauses():
         return {clause["id"]: clause for clause in tomllib.load(file)["clause"]}
 
 
+def label(clause: dict[str, object]) -> str:
+    return "Guarantee." if clause.get("guarantee") else "Rule."
+
+
 def stated(env):
     """Where each clause is stated: its document."""
     if not hasattr(env, "raft_clauses"):
@@ -54,7 +58,7 @@ class Clause(SphinxDirective):
         clause = known[name]
         box = nodes.container(classes=["clause"], ids=[f"clause-{name}"])
         line = nodes.paragraph()
-        line += nodes.Text(clause["says"] + " ")
+        line += [nodes.strong(text=label(clause)), nodes.Text(f" {clause['says']} ")]
         line += nodes.inline(clause["from"], clause["from"], classes=["clause-from"])
         box += line
         return [box]

@@ -267,7 +267,7 @@ class BlockText:
 
     def clause(self, block: Block) -> str:
         clause = clauses.clauses()[block.argument]
-        return f"> **Rule.** {escaped(clause['says'])} <sub>{clause['from']}</sub>"
+        return f"> **{clauses.label(clause)}** {escaped(clause['says'])} <sub>{clause['from']}</sub>"
 
     def clauses(self, _: Block) -> str:
         return "\n".join(f"- {escaped(clause['says'])} <sub>{clause['from']}</sub>"

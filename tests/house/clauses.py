@@ -12,7 +12,7 @@ from pathlib import Path
 
 TEST = re.compile(r"^(?:TYPED_)?TEST(?:_[FP])?\((\w+),\s*(\w+)\)", re.MULTILINE)
 STATED = re.compile(r"^`{3,}\{clause\} (\S+)$", re.MULTILINE)
-KEYS = {"id", "says", "from", "code", "test", "scenario", "exercise"}
+KEYS = {"id", "guarantee", "says", "from", "code", "test", "scenario", "exercise"}
 
 
 def tests_of(root):
