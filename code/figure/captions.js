@@ -8,11 +8,20 @@ import { h } from '../drawing/html.js';
 import { isCaption } from './stops.js';
 
 export class Captions {
-  constructor({ header, events }) {
+  /**
+   * @param {import('../drawing/model.js').Model} model
+   * @param {{ n: number, text: string }[]} steps those of a guided run, in order
+   */
+  constructor({ header, events }, steps) {
     const said = events.flatMap((event, i) =>
       isCaption(event) ? [{ n: i + 1, line: lineOf(event) }] : [],
     );
-    this.all = [{ n: 0, line: h('p', {}, header.title ?? '') }, ...said];
+    // A step without a caption of its own must not appear under the previous step's.
+    const added = steps
+      .filter((step, i) => i > 0 && !said.some(({ n }) => steps[i - 1].n < n && n <= step.n))
+      .map(({ n, text }) => ({ n, line: h('p', {}, text.replace(/[.,:;]?(?<![!?])$/, '.')) }));
+    const title = { n: 0, line: h('p', {}, header.title ?? '') };
+    this.all = [title, ...said, ...added].sort((a, b) => a.n - b.n);
     this.clock = h('span', { class: 'figure-clock', 'aria-live': 'off' });
     this.words = h('span', { class: 'figure-told' });
     this.now = h('p', { class: 'figure-now' }, this.clock, this.words);

@@ -88,7 +88,7 @@ class Figure {
   #build(text) {
     const { dataset } = this.root;
     this.isDiagram = dataset.view === 'diagram';
-    this.captions = new Captions(this.model);
+    this.captions = new Captions(this.model, guidedSteps(this.root));
     this.captions.now.append(this.acting.root);
     this.acting.root.addEventListener('click', () => this.acting.light());
     this.timeline = new Timeline((told) => this.#scrub(told));
@@ -265,6 +265,13 @@ function modelOf(text, told) {
   const lines = told.split('\n');
   events.forEach((event, i) => model.append({ ...event, words: lines[i]?.slice(11) ?? '' }));
   return model;
+}
+
+/** @type {(root: Element) => { n: number, text: string }[]} */
+function guidedSteps(root) {
+  const selector = `li a.moment[href="#${root.parentElement.id}"]`;
+  return [...root.closest('.guided')?.querySelectorAll(selector) ?? []].map((link) =>
+    ({ n: parseInt(link.getAttribute('data-moment'), 10), text: link.textContent }));
 }
 
 function svgIn(box) {

@@ -1,15 +1,23 @@
 """Moments of a recorded run as authors name them: a time at which something happens, such as 62ms,
 or words with which the run tells it, such as "S2 votes for S1". Something in that moment is named
 as a server (S2), an entry of its log (S2 #3), or the last message sent on a link (S1->S2).
+
+Several steps can share a time, and the next scene's note has that time too. So a time stands for
+one step: that of the named server, and if possible one that changes its state.
 """
 
 import json
 import re
 from functools import lru_cache
+from typing import Any
 
 from figures import run_in
 
 TIME = re.compile(r"(\d+(?:\.\d)?) ?ms")
+COMMENTARY = {"caption", "expectation", "violated"}
+TRAFFIC = {"sent", "delivered", "lost"}
+
+Event = dict[str, Any]
 
 
 class NoSuchMoment(Exception):
@@ -24,12 +32,13 @@ def parsed(page):
     return events, run["told"].splitlines()
 
 
-def event_at(named, page):
-    """The number of the last event at that time, or of the first one told with these words; `page`
-    is the player's page of the run."""
+def event_at(named, page, thing=None):
+    """The number of the event that ends the step at that time, or of the first one told with these
+    words. `page` is the player's page of the run, and `thing` is what the link selects."""
     events, told = parsed(page)
     time = TIME.fullmatch(named)
-    return at_time(time[1], events) if time else told_as(named, told, events)
+    servers = re.findall(r"S\d+", thing or "")
+    return at_time(time[1], events, servers) if time else told_as(named, told, events)
 
 
 def selected(named, page, number):
@@ -56,12 +65,29 @@ def last_index(events):
     return 0
 
 
-def at_time(time, events):
+def steps_of(events: list[Event]) -> list[list[Event]]:
+    """Groups the events by step. A violation belongs to the step that caused it."""
+    steps: list[list[Event]] = []
+    for event in events:
+        kind = event.get("kind")
+        if not steps or kind != "violated" and (event.get("opens") or kind in COMMENTARY):
+            steps.append([])
+        steps[-1].append(event)
+    return steps
+
+
+def relevance(step: list[Event], servers: list[str]) -> tuple[bool, ...]:
+    kinds = {event.get("kind") for event in step}
+    return (bool(kinds - COMMENTARY), step[0].get("server") in servers, kinds != {"lost"},
+            not all(event.get("quiet") for event in step), bool(kinds - TRAFFIC))
+
+
+def at_time(time, events, servers):
     unit = 100 if "." in time else 1000  # microseconds
     wanted = round(float(time) * 1000) // unit
-    found = [event["seq"] for event in events if event["t"] // unit == wanted]
+    found = steps_of([event for event in events if event["t"] // unit == wanted])
     if found:
-        return found[-1]
+        return max(reversed(found), key=lambda step: relevance(step, servers))[-1]["seq"]
     nearest = min((event["t"] for event in events), key=lambda t: abs(t - wanted * unit))
     raise NoSuchMoment(f"nothing happens at {time} ms; the nearest is {nearest // 100 / 10} ms")
 

@@ -37,7 +37,7 @@ class At(SphinxRole):
         path = f"diagrams/{name if '/' in name else f'{chapter}/{name}'}.raft"
         try:
             page = Recorded(self.config, Path(self.env.srcdir) / path).page()
-            number = event_at(wanted, page) if page else 0
+            number = event_at(wanted, page, thing) if page else 0
             on = f"&amp;on={selected(thing, page, number)}" if page and thing else ""
         except (RunFailed, NoSuchMoment) as problem:
             return self.wrong(f"{path}: {problem}")

@@ -295,6 +295,15 @@ class Moments(unittest.TestCase):
         self.assertEqual(moments.event_at("11.2 ms", PLAYER), 5)
         self.assertEqual(moments.event_at("0ms", PLAYER), 2)
 
+    def test_a_time_is_the_step_that_matters_and_not_the_next_note(self):
+        steps = [("S1", "delivered voted sent"), ("S2", "delivered sent"), ("S3", "lost"),
+                 (None, "caption")]
+        events = [{"t": 0, "server": server, "kind": kind, "opens": i == 0}
+                  for server, kinds in steps for i, kind in enumerate(kinds.split())]
+        events = [event | {"seq": seq} for seq, event in enumerate(events, 1)]
+        self.assertEqual([moments.at_time("0", events, named) for named in ([], ["S2"], ["S3"])],
+                         [3, 5, 6])
+
     def test_words_are_the_first_event_that_is_told_with_them(self):
         self.assertEqual(moments.event_at("S1 votes for", PLAYER), 3)
         self.assertEqual(moments.event_at("All is", PLAYER), 2)
