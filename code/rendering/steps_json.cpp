@@ -31,6 +31,15 @@ std::string value_json(std::string_view name, std::string_view value) {
   return fmt::format("[{},{}]", json_literal(name), json_literal(value));
 }
 
+// The timeout is a text, like every variable: a reader's program may give it another type.
+std::string timer_json(const RecordedStep& step) {
+  for (const auto& [name, value] : step.variables) {
+    if (std::string_view(name) != "election_timeout") continue;
+    return fmt::format("[{},{}]", step.ticks, json_literal(value));
+  }
+  return "null";
+}
+
 // The elements of a JSON array or object, without duplicates.
 class UniqueElements {
  public:
@@ -61,6 +70,7 @@ class StepsWriter {
     std::string numbers;
     for (const std::uint64_t event : events) append_element(numbers, std::to_string(event));
     append_element(steps_, fmt::format("[[{}],{},{},{}]", numbers, input, state, path.position));
+    append_element(timers_, timer_json(step));
   }
 
   std::string text() const {
@@ -72,9 +82,9 @@ class StepsWriter {
                                  json_literal(printable_code(file.path)), file.lines.text()));
     }
     return fmt::format(R"({{"files":[{}],"functions":[{}],"paths":[{}],"inputs":[{}],)"
-                       R"("values":[{}],"states":[{}],"steps":[{}]}})",
+                       R"("values":[{}],"states":[{}],"steps":[{}],"timers":[{}]}})",
                        files, functions_.text(), paths_.text(), inputs_.text(), values_.text(),
-                       states_.text(), steps_);
+                       states_.text(), steps_, timers_);
   }
 
  private:
@@ -146,6 +156,7 @@ class StepsWriter {
   UniqueElements values_;
   UniqueElements states_;
   std::string steps_;
+  std::string timers_;
 };
 
 }  // namespace

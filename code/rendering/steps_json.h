@@ -4,6 +4,7 @@
 /// refer to each other's elements by position, so that nothing is stored twice:
 ///
 ///     steps      [[sequence number of an event, ...], input, state, path]
+///     timers     for each step, [`ticks` before it, `election_timeout` after it]
 ///     inputs     [heading, [value, ...]]
 ///     states     [value, ...]
 ///     values     [name, text], or [name, before, after]
