@@ -11,14 +11,14 @@
  *     causes.effects(n)                    // what it is a reason of
  */
 
-import { stepsOf } from './steps.js';
+import { factEvents } from './fact_events.js';
+import { triggersOf } from './triggers.js';
 
 export class Causes {
-  constructor(model) {
+  /** `recorded` are the steps of a recording (step_panel/recording.js), if the run has one. */
+  constructor(model, recorded = []) {
     this.model = model;
-    this.opening = new Int32Array(model.length + 1); // the first event of each event's step
-    for (const step of stepsOf(model.events))
-      this.opening.fill(step.from + 1, step.from + 1, step.to + 1);
+    this.opening = triggersOf(model, recorded);
     this.#clocks();
   }
 
@@ -104,6 +104,15 @@ export class Causes {
     return found;
   }
 
+  // The events of this kind that came before event `n` in its step.
+  inStep(n, kind) {
+    const found = [];
+    for (let m = this.opening[n]; m < n; ++m)
+      if (this.opening[m] === this.opening[n] && this.model.events[m - 1].kind === kind)
+        found.push(m);
+    return found;
+  }
+
   // The last event before `n` of the same server that `wanted` accepts, in a list.
   last(event, n, wanted) {
     for (let m = n - 1; m > 0; --m) {
@@ -113,6 +122,15 @@ export class Causes {
     return [];
   }
 }
+
+// The change of state that each type of message reports.
+const reported = {
+  RequestVote: 'role_changed',
+  RequestVoteReply: 'voted',
+  AppendEntriesReply: 'appended',
+};
+const checked = ['role_changed', 'voted', 'appended', 'truncated', 'committed', 'restarted',
+  'stopped', 'snapshot_taken', 'snapshot_installed'];
 
 const rules = {
   delivered: (causes, event) => [causes.model.flights.get(event.msg)?.sent.seq ?? 0],
@@ -127,10 +145,16 @@ const rules = {
     );
   },
   committed(causes, event, n) {
+    const { role, term } = causes.model.at(n - 1).servers.get(event.server) ?? {};
+    if (role !== 'leader') return [];
     const held = causes.heard(
       event,
       n,
-      (sent) => sent.type === 'AppendEntriesReply' && sent.success && sent.match >= event.index,
+      (sent) =>
+        sent.type === 'AppendEntriesReply' &&
+        sent.term === term &&
+        sent.success &&
+        sent.match >= event.index,
     );
     const newest = new Map(); // one answer of each follower is enough
     for (const m of held) {
@@ -161,35 +185,22 @@ const rules = {
   sent: (causes, event, n) =>
     event.copy_of
       ? [causes.model.flights.get(event.copy_of)?.sent.seq ?? 0]
-      : // Nothing leaves before what it says is on the disk.
-        causes
-          .last(
-            event,
-            n,
-            (earlier) =>
-              earlier.kind !== 'saved' &&
-              earlier.kind !== 'sent' &&
-              earlier.kind !== 'lost' &&
-              causes.opening[earlier.seq] === earlier.seq,
-          )
-          .slice(
-            0,
-            causes.opening[n] === n || causes.model.events[causes.opening[n] - 1].kind === 'saved'
-              ? 1
-              : 0,
-          ),
-  saved: (causes, event, n) =>
-    causes.last(
-      event,
-      n,
-      (earlier) =>
-        earlier.kind === 'appended' ||
-        earlier.kind === 'voted' ||
-        earlier.kind === 'role_changed' ||
-        earlier.kind === 'truncated' ||
-        earlier.kind === 'snapshot_taken' ||
-        earlier.kind === 'snapshot_installed',
-    ),
-  violated: (causes, event, n) =>
-    causes.last(event, n, (earlier) => earlier.kind !== 'sent' && earlier.kind !== 'violated'),
+      : causes.inStep(n, reported[event.type]),
+  saved: (causes, event, n) => causes.last(event, n, (earlier) => isSavedBy(earlier, event)),
+  violated(causes, event, n) {
+    const named = factEvents(causes.model, event);
+    if (named.some((m) => causes.model.events[m - 1].server === event.server)) return named;
+    const isChecked = ({ kind, t }) => t === event.t && checked.includes(kind);
+    return [...named, ...causes.last(event, n, isChecked)];
+  },
 };
+
+// A slow disk may still be writing an earlier change than the server's last one.
+function isSavedBy(change, saved) {
+  const { kind, term, first } = change;
+  if (kind === 'appended') return first >= saved.log_from && first <= saved.log_to;
+  if (kind === 'truncated') return first === saved.log_from;
+  if (kind === 'voted') return term === saved.term && change.candidate === saved.voted_for;
+  if (kind === 'role_changed') return term === saved.term;
+  return kind.startsWith('snapshot_') && saved.log_start !== undefined;
+}

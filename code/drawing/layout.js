@@ -5,7 +5,8 @@
  * later never stands higher.
  *
  *     const layout = layOut(model, { names, width: 600, zoom: 1 });
- *                                  also `without`: kinds of events that stand elsewhere on the page
+ *                                  also `without`: kinds of events that stand elsewhere on the page,
+ *                                  or 'facts' for the details of a failure
  *     layout.y[n]          where event n stands, in pixels; n from 1, y[0] is the top
  *     layout.at(y)         the last event that stands at y or above
  *     layout.between(a, b) the shapes in that stretch
@@ -291,7 +292,7 @@ class Layout {
     const most = Math.floor((this.width - 44) / 7.1);
     const lines = isLinkChange(first)
       ? wrapped(linkChangeText(this.#events(step), [...step.after.servers.keys()]), most)
-      : linesOf(first, most);
+      : linesOf(first, most, !this.without.includes('facts'));
     const large = first.kind === 'caption' || first.kind === 'violated';
     const height = lines.length * 19 + (large ? 16 : 7);
     this.#mark(step, y);
@@ -364,12 +365,13 @@ export const layOut = (model, options) =>
   new Layout(model, { zoom: 1, without: [], ...options }).run();
 
 // The words across the diagram, in lines of at most `most` characters.
-function linesOf(event, most) {
+function linesOf(event, most, hasFacts) {
   if (event.kind === 'violated') {
-    return [`${event.invariant} is violated`, ...event.facts].flatMap((s) => wrapped(s, most));
+    const facts = hasFacts ? event.facts : [];
+    return [`${event.invariant} is violated`, ...facts].flatMap((s) => wrapped(s, most));
   }
   if (event.kind === 'expectation') {
-    const found = event.met ? '' : `, but found ${event.found}`;
+    const found = event.met || !hasFacts ? '' : `, but found ${event.found}`;
     return wrapped(`${event.met ? '✓' : '✗'} expected ${event.text}${found}`, most);
   }
   return wrapped(event.text ?? event.words ?? event.kind, most);

@@ -28,9 +28,10 @@ export class LogGrid {
    * @param {any[]} servers as in model.js
    * @param {Rack | null} rack where to draw; null hides the grid
    * @param {any} leader the server whose next and match indexes are marked, or null
-   * @param {{ selected?: any, logs?: boolean, conflict?: any }} view as in ring.js
+   * @param {{ selected?: any, logs?: boolean, conflict?: any, marksCompared?: boolean }} view as in
+   *   ring.js
    */
-  draw(servers, rack, leader, { selected, logs: mayGrow, conflict }) {
+  draw(servers, rack, leader, { selected, logs: mayGrow, conflict, marksCompared }) {
     set(this.group, { display: rack ? null : 'none' });
     if (!rack) return;
     const scale = Math.max(rack.pitch / (rowHeight + 4), 1);
@@ -51,7 +52,9 @@ export class LogGrid {
       say(row.label.lastChild, indent ? role : '');
       say(row.empty, columns.length === 0 ? 'empty log' : '');
       const progress = leader?.progress.get(server.name);
+      const compared = marksCompared && server.up ? leader?.compared.get(server.name) : 0;
       row.strip.draw(server, columns, {
+        compared: compared > progress?.match ? compared : null,
         match: server.up ? progress?.match : 0,
         next: progress?.next ?? null,
         chosen: selected?.kind === 'entry' ? selected : null,

@@ -25,6 +25,7 @@ export function newServer(name, time) {
     members: null,
     votes: new Map(),
     progress: new Map(),
+    compared: new Map(), // of a leader: the previous index in its last request to each follower
     snapshot: 0, // the last index that its latest stands for
     waiting: time,
     touched: 0,
@@ -48,6 +49,7 @@ const rules = {
       know(server, event.to, (p) => ({ ...p, next: event.snapshot.last.index + 1 }));
     }
     if (event.type !== 'AppendEntries') return;
+    if (!event.copy_of) server.compared = new Map(server.compared).set(event.to, event.prev.index);
     // The library advances the next index when it sends entries. The plain Raft waits for a reply.
     const ahead = isPlainNode(header) ? 0 : event.entries.length;
     know(server, event.to, (p) => ({ ...p, next: event.prev.index + 1 + ahead }));
@@ -70,6 +72,7 @@ const rules = {
     if (role !== 'leader') server.progress = new Map();
     if (role === 'leader') {
       server.waiting = null;
+      server.compared = new Map();
     } else {
       server.votes = new Map();
       if (role === 'candidate' || server.waiting === null) server.waiting = event.t;

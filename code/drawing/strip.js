@@ -104,6 +104,9 @@ export class Strip {
       make('rect', { class: 'known', x: 1, y: cellHeight + 1.5, height: 2 }),
     );
     this.next = group.appendChild(make('path', { class: 'next', d: `M-4 -6L4 -6L0 -1Z` }));
+    this.compared = new Keyed(layer(), () =>
+      make('rect', { class: 'compared', y: -1.5, height: cellHeight + 4, rx: 4 }),
+    );
     // A wider frame in the background color separates the red one from a filled cell.
     const frame = () => make('rect', { y: -2, height: cellHeight + 5, rx: 4 });
     this.conflict = new Keyed(layer(), () => make('g', { class: 'conflict' }, frame(), frame()));
@@ -112,7 +115,8 @@ export class Strip {
   /** `holders`: Map of place to the names of those that a leader knows to hold all up to there;
    * `next`: the place that the leader would send next, or null; `match`: up to where a line says
    * that the leader knows the log to be the same; `above`: whether the marks stand above; `chosen`:
-   * the entry that is emphasised, { index, term }; `conflict`: as in conflict.js. */
+   * the entry that is emphasised, { index, term }; `conflict`: as in conflict.js; `compared`: the
+   * index of the consistency check. */
   draw(server, columns, marks = {}) {
     const { holders = new Map(), next = null, match = 0, above = false, chosen = null } = marks;
     const isChosen = ({ index, term }) => chosen?.index === index && chosen.term === term;
@@ -138,6 +142,11 @@ export class Strip {
       },
     );
     this.#conflict(server, columns, marks.conflict);
+    this.compared.show(
+      columns.filter(({ index }) => index === marks.compared),
+      ({ index }) => index,
+      (frame, { x, width }) => set(frame, { x: x - 1.5, width: width + 3 }),
+    );
     this.#gone(server, columns);
     this.#hint(server, columns);
     this.marks.show(

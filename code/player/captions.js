@@ -1,16 +1,18 @@
 /**
  * The lane of captions: the author's words about what is to be seen, large, one at a time; and what
- * came of the run, if an invariant broke.
+ * came of the run, if it failed.
  */
 
 import { byId, h } from '../drawing/html.js';
+import { milliseconds } from '../drawing/words.js';
 
 export class Captions {
-  constructor(model, goTo, opening) {
+  constructor(model, goTo, opening, failure) {
+    this.failure = failure;
     this.opening = opening;
     this.model = model;
     this.numbers = model.events.flatMap((event, i) =>
-      event.kind === 'caption' || event.kind === 'violated' ? [i + 1] : [],
+      event.kind === 'caption' || i + 1 === failure?.event ? [i + 1] : [],
     );
     this.goTo = goTo;
     this.shown = null;
@@ -27,23 +29,28 @@ export class Captions {
     this.goTo(to);
   }
 
-  show(n) {
+  /** With `keepsFailure`, the failure stays in view at an earlier moment. */
+  show(n, keepsFailure) {
     this.n = n;
     const at = this.numbers.findLastIndex((m) => m <= n);
     byId('caption-back').disabled = at < 0;
     byId('caption-on').disabled = at === this.numbers.length - 1;
-    if (at === this.shown) return;
-    this.shown = at;
-    const event = at < 0 ? null : this.model.events[this.numbers[at] - 1];
-    byId('caption').replaceChildren(...wordsOf(event));
+    this.lane.classList.toggle('keeps-failure', keepsFailure);
+    const shown = keepsFailure ? this.failure.event : this.numbers[at];
+    const key = `${at} ${shown}`;
+    if (key === this.shown) return;
+    this.shown = key;
+    byId('caption').replaceChildren(...this.#words(shown));
     byId('caption-count').textContent = `${at + 1} / ${this.numbers.length}`;
-    this.lane.classList.toggle('broken', event?.kind === 'violated');
-    this.lane.classList.toggle('before', at < 0);
+    this.lane.classList.toggle('broken', shown > 0 && shown === this.failure?.event);
+    this.lane.classList.toggle('before', !shown);
   }
-}
 
-function wordsOf(event) {
-  if (!event) return ['Press Play, or step with the arrow keys.'];
-  if (event.kind === 'caption') return [event.text];
-  return [h('strong', {}, `${event.invariant} is violated. `), event.facts.join(' ')];
+  #words(n) {
+    const event = this.model.events[n - 1];
+    if (!event) return ['Press Play, or step with the arrow keys.'];
+    if (n !== this.failure?.event) return [event.text];
+    const when = n > this.n ? `The run fails later, at ${milliseconds(event.t)} ms. ` : '';
+    return [when, h('strong', {}, `${this.failure.text} `), this.failure.advice];
+  }
 }

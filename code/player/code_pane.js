@@ -1,7 +1,11 @@
 /** The player's step panel, with the search for a line below it. */
 
+import { sourceLines } from '../step_panel/deciding_line.js';
+import { Origins } from '../step_panel/origins.js';
 import { crashedLine } from '../step_panel/recording.js';
 import { StepPanel } from '../step_panel/step_panel.js';
+import { clusterValues } from './cluster_values.js';
+import { differenceMarks, differenceNote } from './difference.js';
 import { LineSearch } from './line_search.js';
 
 /** @typedef {import('../step_panel/recording.js').Step} Step */
@@ -13,31 +17,54 @@ import { LineSearch } from './line_search.js';
 const endOf = ({ events }) => events.findLast((n, i) => n === events[0] + i);
 
 export class CodePane {
+  /** @type {unknown[]} */
+  #shown = [];
+
   /**
    * @param {HTMLElement} root
    * @param {import('../step_panel/recording.js').Recording} recording
-   * @param {(n: number) => void} goTo moves the player to the moment after event `n`
+   * @param {object} options
+   * @param {import('./difference.js').Difference | null} [options.difference]
+   * @param {(n: number) => void} options.goTo moves the player to the moment after event `n`
+   * @param {(n: number, source: string) => void} options.jump as in navigation.js
    */
-  constructor(root, recording, goTo) {
+  constructor(root, recording, { difference, goTo, jump }) {
     this.recording = recording;
-    this.goTo = goTo;
-    this.panel = new StepPanel({ onSelect: (line) => this.select(line) });
-    this.search = new LineSearch(recording, (step) => {
-      goTo(endOf(step));
-      this.panel.reveal(this.search.line);
+    this.difference = difference;
+    this.origins = new Origins(recording);
+    /** @param {import('../step_panel/origins.js').Origin} origin */
+    const follow = ({ step, name, event }) => jump(event ?? endOf(step), name);
+    this.panel = new StepPanel({
+      onSelect: (line) => this.select(line),
+      links: { origins: this.origins, follow },
     });
+    this.search = new LineSearch(recording, (step) => goTo(endOf(step)));
     root.append(this.panel.root, this.search.root);
   }
 
+  /** @returns {number | undefined} the moment after the first difference */
+  get differenceEvent() {
+    const step = this.recording.byEvent.get(this.difference?.event);
+    return step ? endOf(step) : this.difference?.event;
+  }
+
+  /** @returns {number | undefined} the moment at which the program crashed or hung */
+  get crashEvent() {
+    const last = this.recording.steps.at(-1);
+    return crashedLine(last) && last.events.at(-1);
+  }
+
   /**
-   * @param {{ kind: string } | null} choice
+   * @param {{ kind: string, n?: number, source?: string } | null} choice
    * @param {number} n
    * @param {boolean} hasBegun until then, the servers' startup code is shown only on request
    */
   show(choice, n, hasBegun) {
     const step = hasBegun || choice || this.search.line ? this.recording.stepFor(choice, n) : null;
-    if (step === this.panel.step) return;
-    this.panel.show(step);
+    const inputs = [step, choice];
+    if (inputs.every((input, i) => input === this.#shown[i])) return;
+    this.#shown = inputs;
+    this.panel.show(step, this.#extras(step, choice ?? {}));
     this.panel.code.select(this.search.line);
     this.search.startAt(step);
   }
@@ -46,15 +73,21 @@ export class CodePane {
   select(line) {
     this.search.select(line);
     this.panel.code.select(line);
-    if (line) this.panel.reveal(line);
   }
 
-  /** Goes to the step in which the program crashed or hung, if there is one. */
-  showCrash() {
-    const last = this.recording.steps.at(-1);
-    const line = crashedLine(last);
-    if (!line) return;
-    this.goTo(last.events.at(-1));
-    this.select(line);
+  /**
+   * @param {Step | null} step
+   * @param {{ n?: number, source?: string }} choice
+   * @returns {Parameters<StepPanel['show']>[1]}
+   */
+  #extras(step, { n, source }) {
+    const { difference } = this;
+    if (difference && (step?.events ?? [n]).includes(difference.event)) {
+      const marks = step ? differenceMarks(difference, step) : [];
+      return { note: differenceNote(difference, step), marks };
+    }
+    if (!step) return { note: n ? clusterValues(this.origins, this.panel.values, n) : null };
+    const lines = source ? sourceLines(step, source) : [];
+    return { marks: lines.reverse().map((line) => ({ line, kind: 'source' })) };
   }
 }

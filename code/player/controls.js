@@ -21,7 +21,8 @@ const buttons = {
   'whole-run': 'overview',
   share: 'share',
   help: 'help',
-  verdict: 'violation',
+  verdict: 'failure',
+  difference: 'difference',
   filters: 'filters',
   'caption-back': 'captionBack',
   'caption-on': 'captionOn',
@@ -56,7 +57,7 @@ export function wire(player) {
   }
   wireJump(player);
   wireLog(player, actions);
-  addEventListener('hashchange', () => openAddress(player));
+  addEventListener('hashchange', () => history.state || openAddress(player));
   openAddress(player);
   let timer = 0;
   addEventListener('resize', () => {
@@ -80,8 +81,8 @@ function openAddress(player) {
   Object.assign(byId('damaged'), { hidden: moment !== null, textContent: noSuchMoment });
   if (!moment) return;
   player.goTo(moment.n);
-  player.pick(moment.choice);
   ask(byId('app'), moment.question, () => player.resized());
+  player.pick(moment.choice);
 }
 
 function wireLog(player, actions) {
@@ -95,7 +96,7 @@ function wireLog(player, actions) {
 }
 
 function actionsOf(player) {
-  const { playback, diagram, captions } = player;
+  const { playback, diagram, captions, code, navigation } = player;
   return {
     play: () => playback.toggle(),
     back: () => player.step(-1),
@@ -107,8 +108,8 @@ function actionsOf(player) {
     slower: () => playback.faster(-1),
     faster: () => playback.faster(1),
     jump: () => byId('jump-to').focus(),
-    violation: () =>
-      player.violation && player.pick({ kind: 'event', n: player.violation.seq }, true),
+    failure: () => player.failure && navigation.jump(player.failure.event),
+    difference: () => code?.differenceEvent && navigation.jump(code.differenceEvent),
     zoomIn: () => diagram.zoomTo(diagram.zoom * 1.4),
     zoomOut: () => diagram.zoomTo(diagram.zoom / 1.4),
     zoomUsual: () => diagram.zoomTo(1),

@@ -51,17 +51,13 @@ export class Inspector {
     const event = this.model.events[n - 1];
     const what = [
       this.#title(sentence(event)),
-      facts([
-        ['event', `${n} of ${this.model.length}`],
-        ['time', `${milliseconds(event.t)} ms`],
-        event.clock && ['vector clock', event.clock.join(' ')],
-      ]),
+      ...this.#because(n),
     ];
     if (event.msg)
       what.push(this.#button('Show the message', { kind: 'message', id: event.msg }));
     if (event.server && state)
       what.push(this.#button(event.server, { kind: 'server', name: event.server }));
-    return [...what, ...this.#because(n)];
+    return what;
   }
 
   message({ id }) {

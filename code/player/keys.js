@@ -21,7 +21,7 @@ const keys = [
   ['', [']'], 'faster'],
   ['Go to an event or a time', ['g'], 'jump'],
   ['Show or hide the timeline', ['o'], 'overview'],
-  ['Go to the invariant violation', ['v'], 'violation'],
+  ['Go to the failure', ['v'], 'failure'],
   ['Zoom the diagram in or out, or reset it', ['+'], 'zoomIn'],
   ['', ['-'], 'zoomOut'],
   ['', ['0'], 'zoomUsual'],
@@ -36,6 +36,7 @@ const keys = [
 ];
 
 const codeKeys = [
+  ["Go to the first difference from the book's program", ['d'], 'difference'],
   ['Previous or next step that ran the selected line', [','], 'lineBack'],
   ['', ['.'], 'lineOn'],
 ];

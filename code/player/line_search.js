@@ -37,7 +37,7 @@ export class LineSearch {
     const { length } = this.#matches;
     this.status.textContent = line
       ? `${line.file.name}:${line.number} ran in ${length} ${length === 1 ? 'step' : 'steps'}`
-      : 'Shaded lines ran. Select a line to find every step that ran it.';
+      : 'Shaded lines ran. Click a value to see where it came from, or a line to see when it ran.';
     this.previous.hidden = this.next.hidden = !line;
     this.#enable();
   }

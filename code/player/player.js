@@ -29,13 +29,16 @@ import { byId, h } from '../drawing/html.js';
 import { Inspector } from './inspector.js';
 import { Finder } from './finder.js';
 import { fillSheet } from './keys.js';
+import { Navigation } from './navigation.js';
 import { Playback, speeds } from './playback.js';
+import { failureOf, showVerdict } from './verdict.js';
 
 const prefersStill = matchMedia('(prefers-reduced-motion: reduce)');
+const isPhone = matchMedia('(max-width: 700px)'); // as in player.css
 const longRun = 1000; // events; a longer run opens on its timeline
 
 class Player {
-  constructor(trace, recorded) {
+  constructor(trace, recorded, diagnosis) {
     this.trace = trace;
     this.events = trace.events;
     this.names = everyoneIn(trace);
@@ -43,12 +46,14 @@ class Player {
     for (const event of this.events) this.model.append(event);
     this.story = storyOf(this.model);
     this.scene = new Scene(this.model, this.story);
-    this.causes = new Causes(this.model);
+    const recording = recorded?.steps.length ? new Recording(recorded, this.model) : null;
+    this.causes = new Causes(this.model, recording?.steps);
     this.filter = new Filter(this.model);
     this.choice = null;
     this.lit = null;
     this.fades = (event) => this.filter.fades(event);
-    this.violation = this.model.last.violation;
+    this.failure = failureOf(this.model, diagnosis?.failure);
+    this.navigation = new Navigation(this);
     // The servers are there before the story begins, and so are its first words.
     this.opening = this.model.beginning;
     if (this.events[this.opening]?.kind === 'caption') this.opening += 1;
@@ -57,31 +62,42 @@ class Player {
       changed: () => this.#changed(),
       still: () => prefersStill.matches,
     });
-    if (recorded?.steps.length) this.#addCode(new Recording(recorded, this.model));
+    if (recording) this.#addCode(recording, diagnosis?.difference);
     this.#build();
-    if (this.code) this.tab('code', false);
     this.draw();
-    this.showOverview(this.events.length > longRun);
-    if (!location.hash) this.code?.showCrash();
+    if (this.suspect && !location.hash) this.pick({ kind: 'event', n: this.suspect }, true);
+    else this.showOverview(this.events.length > longRun);
     wire(this);
   }
 
-  #addCode(recording) {
+  #addCode(recording, difference) {
     byId('app').classList.add('has-code');
-    this.code = new CodePane(byId('code'), recording, (n) => {
-      this.playback.pause();
-      this.pick(null);
-      this.goTo(n);
+    byId('difference').hidden = !difference;
+    this.code = new CodePane(byId('code'), recording, {
+      difference,
+      jump: (n, source) => this.navigation.jump(n, source),
+      goTo: (n) => {
+        this.playback.pause();
+        this.pick(null);
+        this.goTo(n);
+      },
     });
+    // The event at which debugging starts. A violation alone may be the point of a demo's story.
+    const failed = this.failure?.kind === 'violation' ? null : this.failure?.event;
+    this.suspect = this.code.differenceEvent ?? this.code.crashEvent ?? failed;
   }
 
   #build() {
     const pick = (choice) => this.pick(choice);
     this.ring = new Ring(byId('ring'), { pick, inRows: true });
-    this.diagram = new SpaceTime(byId('diagram'), { pick, seek: (n) => this.goTo(n) });
+    this.diagram = new SpaceTime(byId('diagram'), {
+      pick,
+      seek: (n) => this.goTo(n),
+      without: ['caption', 'facts'],
+    });
     this.diagram.load(this.model, this.names);
     this.log = new TextLog(byId('log'), { pick: (n) => this.pick({ kind: 'event', n }, true) });
-    this.captions = new Captions(this.model, (n) => this.playback.goTo(n), this.opening);
+    this.captions = new Captions(this.model, (n) => this.goTo(n), this.opening, this.failure);
     this.timeline = new Timeline((told) => this.playback.seek(told));
     this.timeline.input.id = 'scrub';
     byId('timeline').replaceWith(this.timeline.root);
@@ -89,7 +105,7 @@ class Player {
     this.clients = new Clients((client, name) => this.finder.search(name ?? `client ${client} `));
     this.finder = new Finder(this);
     this.inspector = new Inspector(byId('details'), this.model, this.causes, {
-      pick: (choice, go) => this.pick(choice, go),
+      pick: (choice, go) => (go ? this.navigation.jump(choice.n) : this.pick(choice)),
       goTo: (n) => this.goTo(n),
       close: () => this.pick(null),
     });
@@ -98,15 +114,7 @@ class Player {
     fillSheet(byId('sheet'), Boolean(this.code));
     byId('speed').append(...speeds.map((speed) => h('option', { value: speed }, `${speed}×`)));
     byId('of').textContent = `/ ${this.events.length}`;
-    if (this.violation) {
-      const verdict = byId('verdict');
-      verdict.hidden = false;
-      verdict.append(
-        h('span', { class: 'wide' }, `${this.violation.invariant} violated`),
-        h('span', { class: 'narrow' }, '✗ violated'),
-      );
-      verdict.title = 'Go to the violation (v)';
-    }
+    if (this.failure) showVerdict(this.failure);
   }
 
   // ---- drawing
@@ -137,8 +145,10 @@ class Player {
     this.log.show({ n, lit: this.lit });
     // The code explains a selection until the run moves on.
     if (n !== this.pickedAt) this.pickedAt = null;
-    this.code?.show(this.pickedAt === null ? null : this.choice, n, n > this.opening);
-    this.captions.show(n);
+    const choice = this.pickedAt === null ? null : this.choice;
+    this.code?.show(choice, n, n > this.opening);
+    const isDebugging = this.suspect && choice?.kind === 'event' && !byId('app').matches('.is-asked');
+    this.captions.show(n, Boolean(this.failure && isDebugging));
     this.clients.show(state);
     this.timeline.show(told, n);
     this.#sayNow(state, playing);
@@ -171,6 +181,9 @@ class Player {
     const now = byId('now');
     const began = state.n > this.opening;
     const text = began ? sentence(state.event) : 'Nothing has happened yet.';
+    const isRepeated = this.captions.numbers.includes(state.n) ||
+      (this.choice?.n === state.n && this.code?.panel.step);
+    now.classList.toggle('is-repeated', began && Boolean(isRepeated));
     now.setAttribute('aria-live', playing ? 'off' : 'polite');
     if (now.textContent !== text) now.textContent = text;
     byId('play').setAttribute('aria-label', playing ? 'Pause' : 'Play');
@@ -186,16 +199,23 @@ class Player {
 
   pick(choice, go = false) {
     const n = choice?.n ?? null;
-    if (go && n) this.playback.goTo(n);
+    if (go && n) this.goTo(n);
     const state = this.model.at(this.playback.n);
     this.choice = this.inspector.choose(choice, state);
     this.pickedAt = this.playback.n;
     this.lit = this.inspector.lit(choice);
     this.inspector.show(choice, state);
-    document.body.classList.toggle('has-choice', choice !== null);
-    if (choice) this.tab(this.code && choice.kind === 'event' ? 'code' : 'details', false);
+    this.#tabFor(choice);
     this.draw();
     this.#follow();
+  }
+
+  // An event's step says more than its details, and only a phone has the code behind a tab.
+  #tabFor(choice) {
+    if (this.code && choice?.kind === 'event') {
+      if (isPhone.matches) this.tab('code', false);
+    } else if (choice) this.tab('details', false);
+    else if (document.body.dataset.tab === 'details') this.tab(this.lastView ?? 'diagram', false);
   }
 
   goTo(n) {
@@ -239,6 +259,7 @@ class Player {
   tab(name, focus = true) {
     const same = document.body.dataset.tab === name;
     document.body.dataset.tab = name;
+    if (name !== 'details') this.lastView = name;
     for (const tab of document.querySelectorAll('[data-tab][role=tab]')) {
       tab.setAttribute('aria-selected', tab.dataset.tab === name);
     }
@@ -274,10 +295,12 @@ function readPage() {
   const lines = byId('told').textContent.split('\n');
   trace.events.forEach((event, i) => {
     event.words = lines[i]?.slice(11) ?? '';
+    if (event.kind === 'violated') event.words = `${event.invariant} is violated`; // see captions.js
   });
   byId('told').remove();
   byId('trace').remove();
   return trace;
 }
 
-window.player = new Player(readPage(), JSON.parse(byId('steps').textContent));
+const readJson = (id) => JSON.parse(byId(id).textContent);
+window.player = new Player(readPage(), readJson('steps'), readJson('diagnosis'));

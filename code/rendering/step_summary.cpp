@@ -87,6 +87,24 @@ class EventMatcher {
   std::array<ServerQueues, ServerId::highest> servers_;
 };
 
+// Such a server has loaded nothing, so its variables would look as if it had forgotten everything.
+bool refuses_to_start(const Trace& trace, const RecordedStep& step) {
+  if (step.events_before >= trace.events.size() || !step.input.ends_with("starts")) return false;
+  const TraceEvent& next = trace.events[step.events_before];
+  const auto* stopped = std::get_if<trace::Stopped>(&next.what);
+  return stopped != nullptr && stopped->at_start && next.server == step.server;
+}
+
+const NamedValues& variables_before(const Trace& trace, std::size_t position) {
+  const RecordedStep& step = *trace.steps[position];
+  while (position > 0) {
+    const RecordedStep& earlier = *trace.steps[--position];
+    if (earlier.server != step.server || refuses_to_start(trace, earlier)) continue;
+    return earlier.variables;
+  }
+  return step.variables;
+}
+
 }  // namespace
 
 std::vector<std::vector<std::uint64_t>> events_by_step(const Trace& trace) {
@@ -108,8 +126,8 @@ std::vector<bool> variables_read(const RecordedStep& step, const CodeListing& li
 std::vector<ShownVariable> shown_variables(const Trace& trace, std::size_t position,
                                            const std::vector<bool>& read) {
   const RecordedStep& step = *trace.steps[position];
-  const RecordedStep* previous = last_step_of(trace, step.server, position);
-  const NamedValues& old_values = (previous != nullptr ? *previous : step).variables;
+  if (refuses_to_start(trace, step)) return {};
+  const NamedValues& old_values = variables_before(trace, position);
   std::vector<ShownVariable> shown;
   for (const bool changed : {true, false}) {
     for (std::size_t i = 0; i < step.variables.size(); ++i) {

@@ -8,6 +8,7 @@ import { lineKey } from './recording.js';
  * @typedef {import('./recording.js').Call} Call
  * @typedef {import('./recording.js').Line} Line
  * @typedef {(call: Call) => { href: string, label: string } | null} ListingOf
+ * @typedef {{ line: Line, kind: 'different' | 'after-gap' | 'source' }} Mark
  */
 
 const maxIndent = 12; // columns; a deeper continuation line would wrap after every word
@@ -16,12 +17,22 @@ const descriptions = {
   disabled: 'This rule is disabled',
   crashed: 'The program stopped here',
 };
+const remarks = {
+  different: "This line differs from the book's.",
+  'after-gap': "The book's program runs another statement here.",
+};
 
 export class CodeView {
   /** @type {Map<string, boolean>} the functions that the user has opened or closed */
   #toggled = new Map();
   /** @type {Map<HTMLElement, Line>} */
   #rows = new Map();
+  /** @type {Map<Line, Mark['kind']>} */
+  #marks = new Map();
+  /** @type {unknown[]} */
+  #shown = [];
+  /** @type {HTMLElement | undefined} the row to keep in view */
+  #target;
 
   /**
    * Lines can be selected only if there is an `onSelect`.
@@ -31,14 +42,62 @@ export class CodeView {
     this.listingOf = listingOf;
     this.onSelect = onSelect;
     this.root = h('div', { class: 'step-code' });
+    new ResizeObserver(() => this.#scroll()).observe(this.root);
   }
 
-  /** @param {Call[]} calls */
-  show(calls) {
+  /**
+   * @param {Call[]} calls
+   * @param {Mark[]} marks
+   * @param {Line} [deciding] the line to bring into view
+   */
+  show(calls, marks, deciding) {
+    const inputs = [calls, deciding, marks.length > 0 && marks];
+    if (inputs.some((input, i) => input !== this.#shown[i])) {
+      this.#marks = new Map(marks.map(({ line, kind }) => [line, kind]));
+      this.#list(calls, deciding);
+    }
+    this.#shown = inputs;
+    this.#target = deciding && this.rowOf(deciding);
+    this.#target?.classList.add('is-deciding');
+    // Scrolling forces a layout, so it waits until the rest of the frame is drawn.
+    queueMicrotask(() => this.#scroll(0));
+  }
+
+  /**
+   * Scrolls this box, but never the page, to the target.
+   * @param {number} preferred the position to take if the target is in view there
+   */
+  #scroll(preferred = this.root.scrollTop) {
+    const { root } = this;
+    const row = this.#target;
+    // Unlike rectangles, offsets ignore a slide's zoom.
+    const parent = /** @type {HTMLElement | null} */ (row?.offsetParent);
+    if (!parent) return root.scrollTo({ top: preferred, behavior: 'instant' });
+    const top = parent.offsetTop + row.offsetTop;
+    const room = root.clientHeight - row.offsetHeight;
+    const context = row.ariaSelected === 'true' ? 0 : room / 6;
+    const fitting = [preferred, parent.offsetTop]
+      .find((start) => start <= top && top <= start + room - context);
+    return root.scrollTo({ top: fitting ?? top - room * 0.6, behavior: 'instant' });
+  }
+
+  /**
+   * @param {Call[]} calls
+   * @param {Line} [deciding]
+   */
+  #list(calls, deciding) {
     this.#rows.clear();
-    const main = calls.filter(({ folded }) => !folded).map((call, i, all) =>
-      this.#function(call, !onlyDispatches(call, all[i + 1])));
-    const helpers = calls.filter(({ folded }) => folded).map((call) => this.#function(call, false));
+    const needed = calls.filter(({ lines }) =>
+      lines.some((line) => line === deciding || this.#marks.has(line)));
+    const differs = [...this.#marks.values()].some((kind) => kind !== 'source');
+    /** @type {(call: Call) => boolean} */
+    const isContext = (call) => !differs || (this.#marks.size === 1 && invokes(call, needed[0]));
+    const listed = calls.filter((call) =>
+      needed.includes(call) || (!call.folded && isContext(call)));
+    const main = listed.map((call, i) =>
+      this.#function(call, needed.includes(call) || !onlyDispatches(call, listed[i + 1])));
+    const helpers = calls.filter((call) => !listed.includes(call))
+      .map((call) => this.#function(call, false));
     this.root.replaceChildren(...main);
     const lead = main.length > 0 ? 'Also ran:' : 'Ran:';
     if (helpers.length > 0) this.root.append(h('div', { class: 'step-helpers' }, lead, helpers));
@@ -47,7 +106,7 @@ export class CodeView {
   }
 
   /**
-   * Marks a line as selected, and opens its function.
+   * Marks a line as selected, and brings it into view.
    * @param {Line | null} selected
    * @returns {HTMLElement | null} its row, if this step has one
    */
@@ -62,6 +121,8 @@ export class CodeView {
     row.id = 'selected-line';
     row.parentElement.setAttribute('aria-activedescendant', row.id);
     row.closest('details').open = true;
+    this.#target = row;
+    queueMicrotask(() => this.#scroll());
     return row;
   }
 
@@ -81,7 +142,8 @@ export class CodeView {
   #function(call, startsOpen) {
     const [first] = call.lines;
     const listing = this.listingOf?.(call);
-    const { parameters, body } = partsOf(call);
+    const { parameters, body } = partsOf(call, this.#marks);
+    const isMarked = body.some((line) => this.#marks.has(line));
     const margin = Math.min(...body.map(indentOf));
     const rows = body.map((line) => this.#row(line, margin));
     const click = () => this.#toggled.set(lineKey(first), !details.open);
@@ -93,7 +155,7 @@ export class CodeView {
     };
     const details = h(
       'details',
-      { open: this.#toggled.get(lineKey(first)) ?? startsOpen },
+      { open: isMarked || (this.#toggled.get(lineKey(first)) ?? startsOpen) },
       h('summary', { click }, call.name, h('span', { title: parameters }, parameters)),
       h('div', listbox, rows),
     );
@@ -118,6 +180,9 @@ export class CodeView {
       h('span', { class: 'step-label' }, label),
       h('code', { style: `--indent: ${indent}ch` }, codeOf(line)),
     );
+    const mark = this.#marks.get(line);
+    if (mark) row.classList.add(`is-${mark}`);
+    if (remarks[mark]) row.append(h('span', { class: 'step-remark' }, remarks[mark]));
     this.#rows.set(row, line);
     return row;
   }
@@ -134,6 +199,10 @@ export class CodeView {
     if (row) this.onSelect(this.#rows.get(row));
   }
 }
+
+/** @type {(caller: Call, callee: Call) => boolean} */
+const invokes = ({ lines }, { name }) =>
+  lines.some(({ status, text }) => status === 'ran' && text.includes(`${name}(`));
 
 /**
  * Whether a function only passed its input on to the handler `next`.
@@ -152,13 +221,15 @@ function onlyDispatches({ lines }, next) {
 /**
  * To save room, a function's heading replaces a one-line signature and the closing brace.
  * @param {Call} call
+ * @param {Map<Line, string>} marks these lines are always shown
  * @returns {{ parameters: string, body: Line[] }}
  */
-function partsOf({ lines }) {
-  const shown = lines.filter(({ status, text }) => status !== 'hidden' && text.trim());
+function partsOf({ lines }, marks) {
+  const shown = lines.filter((line) =>
+    marks.has(line) || (line.status !== 'hidden' && line.text.trim()));
   const [first, last] = [lines[0], lines.at(-1)];
   const parameters = /\(.*\)(?=[ \w]*\{\s*$)/.exec(first.text)?.[0];
-  const isBare = [first, last].every(({ status }) => status === 'neutral');
+  const isBare = [first, last].every((line) => line.status === 'neutral' && !marks.has(line));
   if (!parameters || !isBare || last.text.trim() !== '}') return { parameters: '', body: shown };
   return { parameters: parameters + (first.label && `, ${first.label}`), body: shown.slice(1, -1) };
 }

@@ -37,6 +37,8 @@
  * @property {Value[]} fields
  * @property {Value[]} variables
  * @property {Call[]} calls
+ * @property {any[]} sent the events of the messages that it sent
+ * @property {string} [error] why the server stopped, or refused to start
  */
 
 const statuses = { r: 'ran', '.': 'skipped', x: 'disabled', '!': 'crashed', h: 'hidden' };
@@ -70,6 +72,7 @@ export class Recording {
       fields: data.inputs[input][1].map((i) => data.values[i]),
       variables: data.states[state].map((i) => data.values[i]),
       calls: paths[path],
+      ...resultsOf(events.map((n) => model.events[n - 1]).filter(Boolean)),
     }));
     this.byEvent = new Map(this.steps.flatMap((step) => step.events.map((n) => [n, step])));
   }
@@ -120,6 +123,15 @@ export class Recording {
     };
     return this.steps.filter(({ calls }) => calls.some(ranIn));
   }
+}
+
+/** @type {(events: any[]) => Pick<Step, 'sent' | 'error'>} */
+function resultsOf(events) {
+  const stop = events.find(({ kind }) => kind === 'stopped');
+  return {
+    sent: events.filter(({ kind }) => kind === 'sent'),
+    error: stop && `${stop.server} ${stop.at_start ? 'refuses to start' : 'stops'}: ${stop.why}`,
+  };
 }
 
 /** @type {(recorded: RecordingData['functions'][number], file: SourceFile) => Call} */

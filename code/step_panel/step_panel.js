@@ -1,99 +1,68 @@
-/** Shows one step of a run: its input, the server's variables, and the code that ran. */
+/** Shows one step of a run: its input, the server's variables, its messages and its code. */
 
 import { h } from '../drawing/html.js';
 import { milliseconds } from '../drawing/words.js';
 import { CodeView } from './code_view.js';
+import { decidingLine } from './deciding_line.js';
 import { crashedLine } from './recording.js';
+import { ValuesView } from './values_view.js';
 
 /**
- * @typedef {import('./recording.js').Line} Line
+ * @typedef {import('./code_view.js').Mark} Mark
  * @typedef {import('./recording.js').Step} Step
- * @typedef {import('./recording.js').Value} Value
  */
 
 const hint = 'Step forward to see each input, the changed variables and the code that ran.';
+
+/** @type {(time: number, text: string) => HTMLElement} */
+export const timedHeading = (time, text) =>
+  h('div', { class: 'step-heading' }, h('span', {}, `${milliseconds(time)} ms`), ' ', text);
 
 export class StepPanel {
   /** @type {Step | null | undefined} */
   step;
 
-  /** @param {ConstructorParameters<typeof CodeView>[0]} options */
+  /**
+   * @param {ConstructorParameters<typeof CodeView>[0] &
+   *   { links?: import('./values_view.js').Links }} options
+   */
   constructor(options = {}) {
-    this.summary = h('div', { class: 'step-summary' });
+    this.summary = h('div', { class: 'step-summary', tabindex: 0 });
+    this.values = new ValuesView(options.links);
     this.code = new CodeView(options);
     this.root = h(
       'div',
-      { class: 'step-panel', role: 'group', tabindex: 0, 'aria-label': 'The code that ran' },
+      { class: 'step-panel', role: 'group', tabindex: -1, 'aria-label': 'The code that ran' },
       this.summary,
       this.code.root,
     );
   }
 
   /**
-   * Does nothing if the step is already shown.
+   * Shows a step, with its first marked line in view, or else its deciding line.
    * @param {Step | null} step
+   * @param {{ note?: HTMLElement | null, marks?: Mark[] }} extras the note goes under the heading
    */
-  show(step) {
-    if (step === this.step) return;
-    if (step && step.calls !== this.step?.calls) this.#showCode(step);
+  show(step, { note, marks = [] } = {}) {
+    // The focus must not leave with the old content, or the keys would stop working.
+    if (this.root.contains(document.activeElement)) this.root.focus({ preventScroll: true });
     this.step = step;
     this.code.root.hidden = !step;
-    if (step) this.summary.replaceChildren(...summaryOf(step));
-    else this.summary.replaceChildren(h('p', { class: 'step-hint' }, hint));
-  }
-
-  /** @param {Step} step */
-  #showCode({ calls }) {
-    // The focus must not leave with the old lines, or the keys would stop working.
-    if (this.code.root.contains(document.activeElement)) this.root.focus({ preventScroll: true });
-    this.code.show(calls);
-    this.root.append(this.code.root); // scrolls to the top without forcing a layout
-  }
-
-  /**
-   * Scrolls a line into view.
-   * @param {Line} line
-   */
-  reveal(line) {
-    this.code.rowOf(line)?.scrollIntoView({ block: 'nearest' });
+    if (!step) return this.summary.replaceChildren(note ?? h('p', { class: 'step-hint' }, hint));
+    const top = [timedHeading(step.time, step.heading), errorOf(step), note].filter(Boolean);
+    this.summary.replaceChildren(...top, ...this.values.rows(step));
+    return this.code.show(step.calls, marks, marks[0]?.line ?? decidingLine(step));
   }
 }
 
 /**
  * @param {Step} step
- * @returns {HTMLElement[]}
+ * @returns {HTMLElement | null}
  */
-function summaryOf(step) {
-  const { time, heading, fields, variables } = step;
-  const crashed = crashedLine(step);
-  const groups = Object.entries({
-    input: fields,
-    changed: variables.filter((value) => value.length === 3),
-    [crashed ? 'before' : 'unchanged']: variables.filter((value) => value.length === 2),
-  }).filter(([, values]) => values.length > 0);
-  return [
-    h('div', { class: 'step-heading' }, h('span', {}, `${milliseconds(time)} ms`), ' ', heading),
-    crashed && h('div', { class: 'step-crash' },
-      `The program stopped in this step, at ${crashed.file.name}:${crashed.number}.`),
-    ...groups.map(([name, values]) =>
-      h('div', { class: 'step-values' }, name, h('div', {}, values.map(valueOf)))),
-  ].filter(Boolean);
-}
-
-/** @type {(value: Value) => HTMLElement} */
-const valueOf = ([name, before, after = before]) =>
-  h('span', {}, `${name} `, h('b', {}, changeOf(before, after)));
-
-/**
- * A value with its change marked. In a map such as {S2: 4, S3: 2}, each key has its own mark.
- * @param {string} before
- * @param {string} after
- * @returns {(HTMLElement | string)[]}
- */
-function changeOf(before, after) {
-  const [old, now] = [before, after].map((value) => value.split(/\b(\d+)(?=, S\d+:|\}$)/));
-  const hasSameKeys = old.length === now.length && old.every((part, i) => i % 2 || part === now[i]);
-  const pairs = hasSameKeys ? old.map((part, i) => [part, now[i]]) : [[before, after]];
-  return pairs.map(([from, to]) =>
-    from === to ? from : h('mark', {}, `${from} `, h('strong', {}, `→ ${to}`)));
+function errorOf(step) {
+  const line = crashedLine(step);
+  const text = line
+    ? `The program stopped in this step, at ${line.file.name}:${line.number}.`
+    : step.error;
+  return text ? h('div', { class: 'step-crash' }, text) : null;
 }

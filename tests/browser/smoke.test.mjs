@@ -43,6 +43,9 @@ inPlayer('a replay shows why a vote was denied, and finds where one was granted'
     assert.match(await page.innerText('.step-code'), /yes\s+if \(!is_up_to_date/);
     const passed = page.locator('.step-line', { hasText: 'one-vote-per-term' });
     assert.match(await passed.locator('.not-run').innerText(), /^ ?grant = false/);
+    await page.getByRole('link', { name: "from S3's step" }).click();
+    assert.match(await page.innerText('.is-source'), /send\(peer, RequestVote/);
+    await page.goBack();
     await page.locator('.is-skipped', { hasText: 'voted_for = candidate' }).click();
     assert.match(await page.innerText('.line-search'), /ran in 3 steps/);
     await page.getByRole('button', { name: 'Next ›' }).click();

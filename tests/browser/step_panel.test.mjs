@@ -14,13 +14,13 @@ const denial = { scenario, hash: '#74ms', reducedMotion: 'reduce' };
 const heading = (page) => page.locator('.step-heading').innerText();
 const line = (page, hasText) => page.locator('.step-line', { hasText });
 
-/** The scenario's replay, after `edit` has changed its recording. */
+/** The scenario's replay, after `edit` has changed its recording and returned a diagnosis. */
 function edited(name, edit) {
-  const page = readFileSync(player(scenario), 'utf8').replace(/(?<=id="steps">)[^<]*/, (json) => {
-    const data = JSON.parse(json);
-    edit(data);
-    return JSON.stringify(data).replaceAll('<', '\\u003c');
-  });
+  const html = readFileSync(player(scenario), 'utf8');
+  const data = JSON.parse(/id="steps">([^<]*)/.exec(html)[1]);
+  const parts = { diagnosis: edit(data) ?? null, steps: data };
+  const page = html.replace(/(?<=id="(steps|diagnosis)">)[^<]*/g,
+    (_, id) => JSON.stringify(parts[id]).replaceAll('<', '\\u003c'));
   writeFileSync(join(workshop(), name), page);
   return join(workshop(), name);
 }
@@ -42,10 +42,11 @@ inPlayer('a selected server shows its last step until the run moves', denial, as
 });
 
 inPlayer("a selected fault does not show another event's step", denial, async (page) => {
+  await page.getByRole('tab', { name: 'Events' }).click();
   const crash = page.locator('#log').getByText('crashes and loses');
   for (let i = 0; i < 30 && !await crash.count(); ++i) await press(page, 'ArrowLeft');
   await crash.click();
-  assert.equal(await page.locator('.step-heading').count(), 0);
+  assert.match(await heading(page), /The servers' variables/);
 });
 
 inPlayer('a disabled rule is struck out', { ...denial, scenario: '04-safety/restriction-off' },
@@ -68,6 +69,7 @@ inPlayer('a laptop shows why S1 does not commit in Figure 8, without scrolling',
 for (const [width, height, colorScheme] of [[1366, 768, 'light'], [390, 844, 'dark']]) {
   inPlayer(`the panel fits ${width} pixels, and is accessible`,
     { ...denial, viewport: { width, height }, colorScheme }, async (page) => {
+      if (width < 700) await page.getByRole('tab', { name: 'Code' }).click();
       await line(page, 'rule: election-restriction').click();
       assert.ok(await page.evaluate(() => [...document.querySelectorAll('html, .step-code')]
         .every(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth)));
@@ -98,6 +100,57 @@ test('a replay that ends in a crash opens on that step', { skip }, () => {
     assert.ok(await page.isVisible('.step-line.is-crashed'));
   });
 });
+
+/** A stall at the end, and a difference in the one-line function `send`, which starts folded. */
+function diagnose({ files, functions, inputs, steps }) {
+  const [[event]] = steps.find((step) => inputs[step[1]][0] === 'S2 receives RequestVote from S3');
+  const lines = [{ path: files[0].path, line: functions.find(({ name }) => name === 'send').line }];
+  return {
+    failure: { kind: 'stall', event: steps.at(-1)[0].at(-1), label: 'Stalled',
+      text: 'Nothing was committed.', advice: 'Check <b>this</b>.' },
+    difference: { kind: 'behavior', event, text: 'They differ.', yours: ['<i>a</i>'], books: ['b'],
+      note: 'It may be harmless.', lines },
+  };
+}
+
+const isInView = (locator) => locator.evaluate((element) => {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+});
+
+for (const [width, height, colorScheme] of [[1366, 768, 'dark'], [390, 844, 'light']]) {
+  test(`a replay opens on the line that differs, at ${width} pixels`, { skip }, () =>
+    visit(edited('differs.html', diagnose), { viewport: { width, height }, colorScheme },
+      async (page) => {
+        const marked = page.locator('.is-different');
+        assert.match(await marked.innerText(), /void send\(/);
+        assert.ok(await isInView(marked));
+        assert.match(await page.innerText('.step-difference'), /<i>a<\/i>[^]*harmless/);
+        assert.match(await page.innerText('#caption'), /later.*committed\. Check <b>this/);
+        await press(page, 'v');
+        assert.match(await page.innerText('#caption'), /^Nothing was committed/);
+        assert.equal(await marked.count(), 0);
+        await page.click('#difference');
+        assert.ok(await isInView(marked));
+      }));
+}
+
+test('an address wins over the difference', { skip }, () =>
+  visit(edited('differs.html', diagnose), { hash: '#20' }, async (page) =>
+    assert.equal(await page.inputValue('#jump-to'), '20')));
+
+test("an unmet expectation has a verdict, and leads back through the servers' variables",
+  { skip }, () => {
+    writeFileSync(join(workshop(), 'unmet.raft'), 'node plain-safety\nrun 400ms\nexpect no leader\n');
+    assert.throws(() => make('unmet.html', 'run', 'unmet.raft', '-q', '--trace', 'unmet.html'));
+    return visit(join(workshop(), 'unmet.html'), {}, async (page) => {
+      assert.match(await page.innerText('#verdict'), /not met/);
+      await page.getByRole('link', { name: 'leader', exact: true }).click();
+      assert.match(await page.innerText('.is-source'), /role = Role::leader/);
+      await press(page, 'v');
+      assert.match(await heading(page), /The servers' variables/);
+    });
+  });
 
 test('a JSON Lines trace opens without the panel', { skip }, () => {
   make('old.jsonl', 'run', join(source, `diagrams/${scenario}.raft`), '-q', '--trace', 'old.jsonl');

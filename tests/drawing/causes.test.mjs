@@ -6,7 +6,7 @@ import { test } from 'node:test';
 
 import { Causes } from '../../code/drawing/causes.js';
 import { storyOf } from '../../code/drawing/story.js';
-import { run, scenarios } from './runs.mjs';
+import { busyRun, run, scenarios } from './runs.mjs';
 
 for (const scenario of scenarios) {
   test(`${scenario}: what was sent is before exactly what the vector clocks say`, () => {
@@ -69,4 +69,29 @@ test('a vote is because of a request, and a request because of a timeout', () =>
   );
   const kinds = [...new Causes(model).chain(vote.seq)].map((n) => trace.events[n - 1].kind);
   for (const kind of ['delivered', 'sent', 'timed_out']) assert.ok(kinds.includes(kind), kind);
+});
+
+// With a fixed delay, a tick and a delivery often happen at the same time.
+for (const delay of ['1..30ms', '5ms']) {
+  test(`a message's causes are in the step that sent it, with delays of ${delay}`, () => {
+    const { model, steps } = busyRun('plain-safety', delay);
+    const isHeartbeat = ({ events }) => model.events[events[0] - 1].kind === 'sent';
+    assert.ok(steps.some(isHeartbeat));
+    for (const causes of [new Causes(model), new Causes(model, steps)]) {
+      for (const step of steps) {
+        for (const { seq } of step.sent) {
+          const possible = isHeartbeat(step) ? [] : step.events;
+          assert.deepEqual(causes.reasons(seq).filter((n) => !possible.includes(n)), [], `${seq}`);
+        }
+      }
+    }
+  });
+}
+
+test('Leader Completeness is violated because of a commit, an election and its votes', () => {
+  const { model } = run('04-safety/restriction-off');
+  const chain = [...new Causes(model).chain(model.last.violation.seq, 40)];
+  const sentences = chain.map((n) => model.events[n - 1].words);
+  for (const each of ['S1 commits up to #2', 'S3 leads term 2', 'S2 votes for S3 in term 2'])
+    assert.ok(sentences.includes(each), each);
 });

@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 
 import { Model } from '../../code/drawing/model.js';
 import { parseTrace } from '../../code/drawing/trace.js';
+import { Recording } from '../../code/step_panel/recording.js';
 
 export const source = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const raft = process.env.RAFT ?? join(source, 'build', 'bin', 'raft');
@@ -62,13 +63,24 @@ export function run(scenario) {
 }
 
 /** The model of a scenario that is given as text. */
-export function modelOfText(text) {
+export const modelOfText = (text) => modelOf(readPlayer(playerOfText(text)));
+
+/** The recorded steps that a player holds. */
+export const recordingOf = (html) =>
+  new Recording(JSON.parse(/id="steps">([^<]*)/.exec(html)[1]), modelOf(readPlayer(html)));
+
+/** A run with clients, a bad network and a restart. */
+export const busyRun = (node, delay = '1..30ms') => recordingOf(playerOfText(
+  `node ${node}\nnetwork delay ${delay} loss 10% duplicate 10%\nclients 2\nrun 700ms\n` +
+  'crash S1\nrun 400ms\nrestart S1\nisolate S2\nrun 500ms\nheal\nrun 300ms\n'));
+
+function playerOfText(text) {
   const folder = mkdtempSync(join(tmpdir(), 'raft-drawing-'));
   try {
     const [scenario, page] = ['run.raft', 'run.html'].map((name) => join(folder, name));
     writeFileSync(scenario, text);
     execFileSync(raft, ['run', scenario, '-q', '--trace', page]);
-    return modelOf(readPlayer(readFileSync(page, 'utf8')));
+    return readFileSync(page, 'utf8');
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -1,0 +1,35 @@
+/** Every server's main variables. They lead back from an event without a step, such as a stall. */
+
+import { h } from '../drawing/html.js';
+import { timedHeading } from '../step_panel/step_panel.js';
+import { valuesRow } from '../step_panel/values_view.js';
+
+const common = ['role', 'current_term', 'voted_for', 'commit_index', 'last_applied', 'log'];
+const byRole = { candidate: ['votes'], leader: ['next_index', 'match_index'] };
+
+/**
+ * @param {import('../step_panel/origins.js').Origins} origins
+ * @param {import('../step_panel/values_view.js').ValuesView} view
+ * @param {number} n the number of events so far
+ * @returns {HTMLElement}
+ */
+export function clusterValues(origins, view, n) {
+  const { model, steps } = origins.recording;
+  const { servers, time } = model.at(n);
+  const rows = [...servers.values()].map(({ name: server, role, up }) => {
+    const last = steps.findLastIndex((step) => step.server === server && step.events[0] <= n);
+    const position = { server, time, index: last + 1 };
+    const variables = [...common, ...(byRole[role] ?? [])].flatMap((name) => {
+      const value = origins.valueAt(position, name);
+      return value === undefined ? [] : [view.variable(position, [name, value])];
+    });
+    return valuesRow(up ? server : `${server}, before it went down`, variables);
+  });
+  return h(
+    'div',
+    { class: 'cluster-values' },
+    timedHeading(time, "The servers' variables"),
+    h('p', { class: 'step-hint' }, 'Click a value that looks wrong to see the step that set it.'),
+    rows,
+  );
+}

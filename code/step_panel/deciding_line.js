@@ -1,0 +1,79 @@
+/**
+ * Chooses the line at which a step's code opens. This searches the text of the lines that ran, so
+ * it can miss one, such as an assignment through a reference.
+ */
+
+import { crashedLine, hasRun } from './recording.js';
+
+/**
+ * @typedef {import('./recording.js').Line} Line
+ * @typedef {import('./recording.js').Step} Step
+ */
+
+const byImportance = ['log', 'commit_index', 'voted_for', 'current_term', 'role'];
+const mutators = 'push_back|emplace_back|pop_back|resize|insert|erase|clear|reset|truncate|append';
+
+/** @type {(line: Line) => string} */
+const codeOf = ({ text }) => text.replace(/"(\\.|[^"\\])*"|\/\/.*/g, '');
+
+/** @type {(line: Line) => boolean} */
+const isTaken = ({ label }) => label.includes('yes');
+
+/**
+ * The lines that ran, without the conditions that were never true.
+ * @type {(calls: Step['calls']) => Line[]}
+ */
+const effectiveLines = (calls) => calls.flatMap(({ lines }) => lines)
+  .filter((line) => hasRun(line) && (isTaken(line) || !/\bno\b/.test(line.label)));
+
+/**
+ * @param {Step} step
+ * @param {string} variable
+ * @returns {Line[]} the lines that wrote to it
+ */
+export function assignments({ calls }, variable) {
+  const member = /^log\.|\(\)$/.test(variable) ? 'log' : variable;
+  const name = String.raw`(?<![\w.>])(raft\.|this->)?${member}\b(\[[^\]]*\])?`;
+  const write = new RegExp(
+    String.raw`(\+\+|--)${name}|${name}\s*([-+]?=(?!=)|\+\+|--|\.(${mutators})\()`);
+  return effectiveLines(calls).filter((line) => write.test(codeOf(line)));
+}
+
+/**
+ * @param {Step} step
+ * @param {string} name a variable, or a type of message
+ * @returns {Line[]} the lines that wrote to the variable, or built such a message
+ */
+export function sourceLines(step, name) {
+  if (!/^[A-Z]/.test(name)) return assignments(step, name);
+  const construction = new RegExp(String.raw`\b${name}(\s+\w+)?\s*[{(;=]`);
+  return effectiveLines(step.calls).filter((line) => construction.test(codeOf(line)));
+}
+
+/**
+ * A crash, or else a rule that made a difference, the most important change, or an early return.
+ * @param {Step} step
+ * @returns {Line | undefined}
+ */
+export function decidingLine(step) {
+  const main = step.calls.filter(({ folded }) => !folded);
+  const inFirstFile = main.filter(({ lines }) => lines[0].file === main[0].lines[0].file);
+  const lines = effectiveLines(inFirstFile);
+  /** @type {(variable: string) => Line | undefined} */
+  const change = (variable) =>
+    step.variables.some(([name, , after]) => name === variable && after !== undefined)
+      ? assignments({ ...step, calls: main }, variable).at(-1)
+      : undefined;
+  const handler = main.find(({ name }) => name.startsWith('handle_')) ?? main[0];
+  const refusal = step.error && step.heading.endsWith('starts') ? effectiveLines(main) : [];
+  const isReplicated = step.heading.includes('AppendEntriesReply');
+  return crashedLine(step) ??
+    refusal.find(({ text }) => /\breturn\b.*"/.test(text)) ??
+    step.calls.flatMap((call) => call.lines).find(({ status }) => status === 'disabled') ??
+    lines.find((line) => codeOf(line).includes('become_leader(')) ??
+    (isReplicated ? change('commit_index') : null) ??
+    effectiveLines(main).findLast((line) => isTaken(line) && line.text.includes('// rule:')) ??
+    byImportance.map(change).find(Boolean) ??
+    lines.find((line) => isTaken(line) && /\breturn\b/.test(codeOf(line))) ??
+    handler?.lines.findLast(hasRun);
+}

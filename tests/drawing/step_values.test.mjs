@@ -1,0 +1,86 @@
+// The step panel's logic: where a value came from, how a log changed, and which line decided.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { momentOf } from '../../code/drawing/moment.js';
+import { decidingLine, sourceLines } from '../../code/step_panel/deciding_line.js';
+import { Origins } from '../../code/step_panel/origins.js';
+import { logChange } from '../../code/step_panel/value_parts.js';
+import { busyRun, record, recordingOf } from './runs.mjs';
+
+function stepAt(scenario, time) {
+  const recording = recordingOf(record(scenario, '.html'));
+  const step = recording.stepAt(momentOf(time, recording.model.events));
+  return { step, origins: new Origins(recording) };
+}
+
+for (const node of ['plain-safety', 'plain-availability']) {
+  const recording = busyRun(node);
+  const { model, steps } = recording;
+  const origins = new Origins(recording);
+
+  test(`${node}: each message leads to the line that built it`, () => {
+    for (const step of steps) {
+      const [, type, sender] = /receives (\w+) from (\w+)/.exec(step.heading) ?? [];
+      const origin = origins.ofInput(step);
+      assert.deepEqual([origin?.name, origin?.step.server], [type, sender]);
+      if (origin) assert.notDeepEqual(sourceLines(origin.step, type), [], origin.step.heading);
+    }
+  });
+
+  test(`${node}: a variable leads to the event at which the trace last changed it`, () => {
+    const fields = { current_term: 'term', voted_for: 'vote', commit_index: 'commit' };
+    for (const [name, field] of Object.entries(fields)) {
+      const changes = model.events.filter(({ seq, server, kind }) => server && kind !== 'joined' &&
+        model.at(seq - 1).servers.get(server)[field] !== model.at(seq).servers.get(server)[field])
+        .map(({ seq }) => recording.byEvent.get(seq));
+      assert.ok(changes.length > 2);
+      for (const step of steps) {
+        const variable = step.variables.find(([each]) => each === name);
+        if (!variable) continue;
+        const expected = changes.findLast((one) =>
+          one.server === step.server && one.index < step.index &&
+          one.variables.some((value) => value[0] === name && value.length === 3));
+        assert.equal(origins.ofVariable(step, variable)?.step.index, expected?.index);
+      }
+    }
+  });
+}
+
+test('each item of a map has its own origin, and an unexplained value has none', () => {
+  const { step, origins } = stepAt('04-safety/figure-8-checked', '173ms');
+  const match = step.variables.find(([name]) => name === 'match_index');
+  assert.match(origins.ofVariable(step, match, 'S2').step.heading, /AppendEntriesReply from S2/);
+  assert.match(origins.ofVariable(step, match, 'S4').step.heading, /RequestVoteReply/);
+  assert.equal(origins.ofVariable(step, ['current_term', '99']), null);
+});
+
+test("a log's change leaves out the entries that stay", () => {
+  for (const [before, after, change] of [
+    ['index 1-2: term 1', 'index 1-4: term 1', 'appends index 3-4: term 1'],
+    ['index 1-3: term 1', 'index 1: term 1, index 2: term 2',
+      'deletes index 2-3, appends index 2: term 2'],
+    ['index 1-9: term 1', 'index 8-9: term 1', 'discards up to index 7'],
+    ['..., index 4: term 2, index 5: term 3', '..., index 5: term 3, index 6: term 4',
+      'appends index 6: term 4'],
+    ['index 1: term 1', 'index 1: term 2', null],
+    ['index 1: term 1', 'empty', null],
+  ]) assert.equal(logChange(before, after), change);
+});
+
+test('a step opens on the line that decided it', () => {
+  for (const [scenario, time, line] of [
+    ['03-replication/no-consistency-check', '171ms', /rule: consistency-check/],
+    ['04-safety/restriction-on', '74ms', /rule: election-restriction/],
+    ['04-safety/figure-8-checked', '173ms', /rule: commit-current-term/],
+    ['05-membership/bug-of-2015', '197ms', /become_leader/],
+    ['07-storage/rot', '65ms', /keep the server stopped/],
+  ]) assert.match(decidingLine(stepAt(scenario, time).step).text, line);
+});
+
+test('a server that refuses to start has forgotten nothing', () => {
+  const { step } = stepAt('07-storage/rot', '65ms');
+  assert.match(step.error, /^S2 refuses to start: .*corrupt/);
+  assert.deepEqual(step.variables, []);
+});
