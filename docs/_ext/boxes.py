@@ -32,6 +32,9 @@ class Box(SphinxDirective):
         kind, title = KINDS[self.name], " ".join(self.arguments)
         if kind and not title and self.name != "summary":
             raise self.error(f"a {self.name} box needs a title")
+        if self.name == "summary":  # the search links to it; the printed book has them all
+            page = nodes.make_id(f"summary-{self.env.docname}")
+            box["ids"].append(f"{page}-{self.env.new_serialno('summary') + 1}")
         head = nodes.paragraph(classes=["box-title"])
         if kind:
             head += nodes.inline(kind, kind, classes=["box-kind"])

@@ -14,7 +14,7 @@ from sphinx.util.nodes import make_refnode
 import plain_source
 from numbered import CHAPTER
 from plain_declarations import SourceFile
-from plain_history import Key, Kind, Step, actions, explanation, history, lines_after
+from plain_history import Key, Kind, Step, actions, explanation, history, later_changes, lines_after
 from reader_files import ReaderFiles
 
 PAGES = "docs/reference/plain-"
@@ -32,10 +32,10 @@ def record(box: nodes.container, kind: Kind, before: dict[str, SourceFile], read
     box["step"] = (kind, done, lines_after(reader.files, edits))
 
 
-def placeholder(key: Key, final_lines: set[str], see: str | None,
+def placeholder(key: Key, final_lines: set[str], see: list[str],
                 struct: Key | None) -> nodes.paragraph:
-    """`see` names the explaining section (plain_descriptions.py). Give `struct` for a field, which
-    needs no links if it came with its struct."""
+    """`see` names the explaining sections (plain_descriptions.py). Give `struct` for a field,
+    which needs no links if it came with its struct."""
     return nodes.paragraph(classes=["shown-in"], history=(key, final_lines, see, struct))
 
 
@@ -79,16 +79,29 @@ def links_to(app: Sphinx, page: str, verb: str, step: Step) -> list[nodes.Node]:
     return [nodes.Text(f"{verb} in "), section, nodes.Text(" ("), block, nodes.Text(").")]
 
 
-def link_to_section(app: Any, page: str, see: str) -> list[nodes.Node]:
+def section_link(app: Sphinx, page: str, chapter: str, anchor: str, title: str) -> nodes.inline:
+    link = make_refnode(app.builder, page, chapter, anchor, nodes.Text(title))
+    number = int(chapter.removeprefix("chapters/")[:2])
+    return nodes.inline("", "", link, nodes.Text(f" (chapter {number})"))
+
+
+def see_link(app: Any, page: str, see: str) -> nodes.inline:
     folder, _, anchor = see.partition("#")
     chapter = f"chapters/{folder}/chapter"
     for heading in app.env.tocs.get(chapter, nodes.bullet_list()).findall(nodes.reference):
         if heading["anchorname"] == f"#{anchor}":
-            link = make_refnode(app.builder, page, chapter, anchor, nodes.Text(heading.astext()))
-            return [nodes.Text("Explained in "), link, nodes.Text(f" (chapter {int(folder[:2])}).")]
+            return section_link(app, page, chapter, anchor, heading.astext())
     logging.getLogger(__name__).warning(
         f"'@see {see}' names no section; correct the .dox file", location=page)
-    return []
+    return nodes.inline(text=see)
+
+
+def sentence(opening: str, links: list[nodes.inline]) -> list[nodes.Node]:
+    """For example, "Explained in A, B and C."."""
+    parts: list[nodes.Node] = [nodes.Text(f"{opening} "), links[0]]
+    for link in links[1:]:
+        parts += [nodes.Text(" and " if link is links[-1] else ", "), link]
+    return [*parts, nodes.Text(".")]
 
 
 def add_links(app: Any, doctree: nodes.document, page: str) -> None:
@@ -101,18 +114,22 @@ def add_links(app: Any, doctree: nodes.document, page: str) -> None:
             logging.getLogger(__name__).warning(
                 f"no chapter introduces {key[1]} of {key[0]}; add a listing", location=page)
             continue
-        if struct and list(found.values()) == [*history(struct, app.env.plain_steps).values()][:1]:
+        of_struct = [*history(struct, app.env.plain_steps).values()] if struct else []
+        if not see and list(found.values()) == of_struct[:1]:
             line.parent.remove(line)
             continue
         main = None if see else explanation(key, final_lines, found)
         if main:
             verb = "Copied" if main.kind == "checkpoint" else "Explained"
             line += links_to(app, page, verb, main)
+            if later := [section_link(app, page, step.page, step.section_anchor, step.section)
+                         for step in later_changes(main, found)]:
+                line += sentence(" Changed later in", later)
         else:
-            line += link_to_section(app, page, see)
+            line += sentence("Explained in", [see_link(app, page, each) for each in see])
         others = [nodes.paragraph("", "", *links_to(app, page, verb, step), classes=["shown-in"])
                   for verb, steps in found.items() for step in steps if step is not main]
-        if others:
+        if others and not struct:  # a field's one line of code is already on the page
             fold = folded(f"{'Other listings' if main else 'Listings'} ({len(others)})",
                           nodes.container("", *others))
             line.parent.insert(line.parent.index(line) + 1, fold)

@@ -1,5 +1,5 @@
 """Divides each page into passages for the search and the index. A passage is a section without its
-subsections, a glossary entry, or an entry of the C++ reference.
+subsections, a chapter's summary, a glossary entry, or an entry of the C++ reference.
 
 They are saved beside the doctrees when a page is written, so a later build loads no other page.
 """
@@ -20,7 +20,7 @@ import paper_names
 # Navigation and labels, which say nothing about the passage's subject.
 SKIPPED_CLASSES = {"toctree-wrapper", "shown-in", "listing-place"}
 CHAPTER_LINK = re.compile(r"(chapters/.*)\.html(#.+)")
-WORD = re.compile(r"[A-Za-z][\w-]+")
+WORD = re.compile(r"(?:--)?[A-Za-z][\w-]+")
 
 
 @dataclass
@@ -57,6 +57,10 @@ def passage_at(node: nodes.Element, cpp_names: dict[str, str]) -> Passage | None
     if isinstance(node, nodes.definition_list_item) and "glossary" in node.parent["classes"]:
         terms = [text_of(term) for term in node[:-1]]
         return Passage(node[0]["ids"][0], ", ".join(terms), terms=terms)
+    if "box-summary" in node["classes"]:
+        return Passage(node["ids"][0], "Summary")
+    if "field-row" in node["classes"]:
+        return passage_at(node[0][0], cpp_names)
     if isinstance(node, addnodes.desc):
         return next((Passage(anchor, cpp_names[anchor]) for anchor in node[0]["ids"]
                      if anchor in cpp_names), None)
@@ -70,7 +74,8 @@ def divide(parent: nodes.Element, current: Passage, cpp_names: dict[str, str]) -
             continue
         if inner := passage_at(node, cpp_names):
             yield inner
-            yield from divide(node, inner, cpp_names)
+            content = node[-1] if isinstance(node, nodes.row) else node
+            yield from divide(content, inner, cpp_names)
         elif isinstance(node, nodes.literal_block):
             current.code = " ".join(dict.fromkeys(WORD.findall(f"{current.code} {node.astext()}")))
         elif isinstance(node, nodes.row):

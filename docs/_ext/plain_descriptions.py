@@ -1,4 +1,4 @@
-"""Reads the descriptions that the reference adds to the plain program's comments.
+"""Reads the descriptions that the reference shows in place of the plain program's comments.
 
 Readers type the sources in, so the descriptions for raft.h are beside it, in raft.dox. They use
 Doxygen's structural commands, with a blank line between entries:
@@ -6,11 +6,14 @@ Doxygen's structural commands, with a blank line between entries:
     /// @fn Server::tick
     /// Advances the timers by one tick.
 
-The others are @struct, @class, @enum, @typedef and @file. An overloaded function needs its
-parameters, as the source spells them.
+The others are @var, @struct, @class, @enum, @typedef and @file. An overloaded function needs its
+parameters, as the source spells them. An entry `@name TITLE` makes a table of the @var entries that
+follow it.
 
-The reference links to the section in which the reader types most of a function. If another section
-explains it better, end the entry with a line such as `/// @see 04-safety#figure-8`.
+The reference links to the section in which the reader types most of a function, and to those that
+change it later. To choose the sections, end the entry with lines like
+`/// @see 04-safety#figure-8`. A function with a "rule:" line needs them, because most of it may be
+typed before that rule makes it safe.
 """
 
 import re
@@ -19,23 +22,33 @@ from pathlib import Path
 
 from plain_declarations import TYPE, Declaration, SourceFile
 
-ENTRY = re.compile(r"/// @(\w+) (.+)((?:\n/// [^@\n].*)+)(?:\n/// @see (\S+))?")
+ENTRY = re.compile(r"/// @(\w+) (.+)((?:\n/// [^@\n].*)+)((?:\n/// @see \S+)*)")
 COMMANDS = {"using": "typedef", "enum class": "enum"}
+
+
+@dataclass
+class Group:
+    """Fields that the reference shows as one table."""
+
+    title: str
+    description: str
+    lines: list[int] = field(default_factory=list)  # each field's Declaration.start
 
 
 @dataclass
 class Descriptions:
     summary: str = ""  # of the whole file
     by_line: dict[int, str] = field(default_factory=dict)  # the key is Declaration.start
-    sections: dict[int, str] = field(default_factory=dict)  # from @see, with the same keys
+    sections: dict[int, list[str]] = field(default_factory=dict)  # from @see, with the same keys
+    groups: list[Group] = field(default_factory=list)
 
 
-def command_for(file: SourceFile, declaration: Declaration) -> str | None:
-    """Doxygen's command for a function or a type, or None for anything else."""
+def command_for(file: SourceFile, declaration: Declaration) -> str:
+    """Doxygen's command for a function, a type or a variable."""
     if declaration.is_function:
         return "fn"
     found = TYPE.match(file.code[declaration.start])
-    return COMMANDS.get(found[1], found[1]) if found else None
+    return COMMANDS.get(found[1], found[1]) if found else "var"
 
 
 def matching(file: SourceFile, command: str, target: str) -> list[Declaration]:
@@ -49,6 +62,7 @@ def read(source: Path, file: SourceFile) -> Descriptions:
     path = source.with_suffix(".dox")
     text = path.read_text(encoding="utf-8") if path.exists() else ""
     found = Descriptions()
+    group = None
     for block in re.finditer(r".+(?:\n.+)*", text):
         line = text.count("\n", 0, block.start()) + 1
         if not (entry := ENTRY.fullmatch(block[0])):
@@ -57,6 +71,10 @@ def read(source: Path, file: SourceFile) -> Descriptions:
         command, target, description = entry[1], entry[2], entry[3].replace("\n///", "").strip()
         if (command, target) == ("file", source.name):
             found.summary = description
+            continue
+        if command == "name":
+            group = Group(target, description)
+            found.groups.append(group)
             continue
         place = f"{path}:{line}: @{command} {target}"
         declarations = matching(file, command, target)
@@ -67,6 +85,8 @@ def read(source: Path, file: SourceFile) -> Descriptions:
         if declarations[0].start in found.by_line:
             raise ValueError(f"{place} is described twice; delete one entry")
         found.by_line[declarations[0].start] = description
-        if entry[4]:
-            found.sections[declarations[0].start] = entry[4]
+        found.sections[declarations[0].start] = re.findall(r"@see (\S+)", entry[4])
+        group = group if command == "var" else None
+        if group:
+            group.lines.append(declarations[0].start)
     return found

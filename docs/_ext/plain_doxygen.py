@@ -3,7 +3,7 @@
     plain_doxygen.py DOXYGEN FOLDER
 
 Readers type that program in, so it has no markup. Doxygen reads a copy in which each declaration's
-description (plain_descriptions.py) and comment are a documentation comment, and every line keeps
+description (plain_descriptions.py) or comment is a documentation comment, and every line keeps
 its number.
 """
 
@@ -51,20 +51,12 @@ def split_comment(line: str) -> tuple[str, str]:
 
 
 def comments(file: SourceFile, siblings: list[Declaration]) -> Iterator[tuple[Declaration, str]]:
-    """Each declaration and member, with the comments above and beside it. A comment that is not a
-    sentence, such as "Persistent state", labels all fields up to the next blank line."""
-    label = ""
+    """Each declaration and member, with the comment above it."""
     for each in siblings:
         if each.name in (PREAMBLE, POSTAMBLE):
             continue
-        above = " ".join(split_comment(line)[1] for line in file.lines[each.span.start:each.start])
-        beside = split_comment(file.lines[each.start])[1]
-        if above or not file.lines[each.start - 1]:
-            label = above if above[-1:].isalpha() and not each.is_function else ""
-        if beside.startswith("rule:"):
-            beside = ""
-        above = above or label
-        yield each, f"{above} ({beside})" if above and beside else above or beside
+        above = file.lines[each.span.start:each.start]
+        yield each, " ".join(split_comment(line)[1] for line in above)
         yield from comments(file, each.members)
 
 
@@ -73,11 +65,10 @@ def is_forward_declaration(file: SourceFile, each: Declaration) -> bool:
 
 
 def documentation(file: SourceFile, added: Descriptions) -> Iterator[tuple[Declaration, str]]:
-    """Each declaration's description, followed by its comment unless that is only a fragment."""
+    """Each declaration's description, or else its comment. A member is described in its struct."""
     for each, comment in comments(file, file.top_level):
-        if description := added.by_line.get(each.start):
-            comment = f"{description} {comment}" if is_sentence(comment) else description
-        yield each, comment
+        if not OUT_OF_LINE_MEMBER.match(file.code[each.start]):
+            yield each, added.by_line.get(each.start, comment)
 
 
 def is_sentence(text: str) -> bool:
@@ -85,11 +76,9 @@ def is_sentence(text: str) -> bool:
 
 
 def undescribed(file: SourceFile, added: Descriptions) -> list[str]:
-    """The types and functions without a sentence. A member is described in its struct."""
+    """The declarations without a sentence."""
     return [each.name for each, text in documentation(file, added)
-            if plain_descriptions.command_for(file, each) and not is_sentence(text)
-            and not is_forward_declaration(file, each)
-            and not OUT_OF_LINE_MEMBER.match(file.code[each.start])]
+            if not is_sentence(text) and not is_forward_declaration(file, each)]
 
 
 def documented(file: SourceFile, added: Descriptions) -> str:

@@ -96,3 +96,10 @@ def explanation(key: Key, final_lines: set[str], found: dict[str, list[Step]]) -
     if typed:
         return last_step[typed.most_common(1)[0][0]]  # the earliest section wins a tie
     return (found.get("Shown") or edits)[0]
+
+
+def later_changes(main: Step, found: dict[str, list[Step]]) -> list[Step]:
+    """One step for each section that changes the declaration after the step `main`."""
+    changes = found.get("Changed", [])
+    later = changes[changes.index(main) + 1:] if main in changes else changes
+    return list({(step.page, step.section_anchor): step for step in later}.values())

@@ -17,6 +17,7 @@ from sphinx import addnodes
 from sphinx.application import Sphinx
 from sphinx.util.docutils import SphinxDirective
 
+import field_tables
 import folds
 import history_links
 import plain_descriptions
@@ -48,7 +49,7 @@ def definition_of(entry: Entry) -> tuple[Key, Declaration]:
 def folded_code(file: SourceFile, function: Declaration) -> list[nodes.Node]:
     if file.code[function.span[-1]].endswith(";"):
         return []  # pure virtual or defaulted
-    lines = file.lines[function.start:function.span.stop]
+    lines = file.lines[function.span.start:function.span.stop]
     code = dedent("\n".join(lines))
     block = code_listing(code, code, language="cpp", path=PLAIN_CODE, inside="", noted=[],
                          kinds=[folds.FULL] * len(lines))
@@ -56,7 +57,8 @@ def folded_code(file: SourceFile, function: Declaration) -> list[nodes.Node]:
     return history_links.folded(label, nodes.container("", block, classes=["listing"]))
 
 
-def annotate(entries: list[Entry], sections: dict[int, str], struct: Key | None = None) -> None:
+def annotate(entries: list[Entry], sections: dict[int, list[str]],
+             struct: Key | None = None) -> None:
     """Puts the code and the links after each description, and before any members."""
     for entry in entries:
         key, declaration = definition_of(entry)
@@ -64,7 +66,7 @@ def annotate(entries: list[Entry], sections: dict[int, str], struct: Key | None 
         is_field = not declaration.is_function and not declaration.members
         added = folded_code(file, declaration) if declaration.is_function else []
         added.append(history_links.placeholder(key, lines_of(file, declaration),
-                                               sections.get(entry.line - 1),
+                                               sections.get(entry.line - 1, []),
                                                struct if is_field else None))
         content = entry.node[-1]
         content.insert(len(content) - len(entry.members), added)
@@ -121,7 +123,9 @@ class PlainReference(SphinxDirective):
         if members := OUT_OF_LINE_MEMBER.findall("\n".join(file.lines)):
             links = ", ".join(f"{{cpp:func}}`{member}`" for member in members)
             result += parsed(self, f"It defines these members: {links}.")
-        annotate(entries, plain_descriptions.read(source, file).sections)
+        descriptions = plain_descriptions.read(source, file)
+        annotate(entries, descriptions.sections)
+        field_tables.tabulate(entries, descriptions.groups)
         current = result
         for item in outline(file, entries):
             if isinstance(item, Entry):
@@ -148,6 +152,7 @@ def link_calls(app: Sphinx, doctree: nodes.document, page: str) -> None:
 
 def setup(app: Sphinx) -> dict[str, bool]:
     app.setup_extension("history_links")
+    app.connect("html-page-context", field_tables.add_style)
     app.add_directive("plain-reference", PlainReference)
     app.connect("doctree-resolved", link_calls)
     return {"parallel_read_safe": True, "parallel_write_safe": True}

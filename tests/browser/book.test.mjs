@@ -54,6 +54,7 @@ for (const [term, target] of Object.entries({
   'joint consen': 'chapters/05-membership/chapter.html#joint-consensus',
   'leadership tranzfer': 'chapters/10-availability/chapter.html#leadership-transfer',
   '--listen-client-urls': 'docs/operations/',
+  'cluster size': 'chapters/13-performance/chapter.html#cluster-size-and-distance',
   'raft.h': 'docs/reference/plain-raft.html',
   backup: 'docs/operations/backup-and-restore.html',
   // The names in Figures 2 and 13 of the paper.
@@ -99,7 +100,6 @@ inBook('a question in other words finds its answer first', 'search.html', {}, as
     'apply fails': 'what-if-applying-a-committed-entry-fails',
     'preferred leader': 'can-i-choose-which-server-leads',
     'leader crashes after commit': 'what-if-the-leader-commits-an-entry-and-crashes',
-    'How many nodes do I need?': 'why-three-or-five-servers',
     'persist commit_index': 'why-isn-t-commitindex-persisted',
     'request timeout': 'my-write-timed-out',
     'Can followers serve reads?': 'can-followers-serve-reads',
@@ -120,6 +120,9 @@ inBook('a question in other words finds its answer first', 'search.html', {}, as
   }
 });
 
+inBook('a flag is found even if it is a stop word', 'search.html', { hash: '?q=--why' },
+  async (page) => assert.match((await results(page))[0].excerpt, /--why/));
+
 inBook('a C++ name finds the reference first', 'search.html', { hash: '?q=ElectionTimer' },
   async (page) => {
     assert.match((await results(page))[0].href, /^docs\/reference\/election\.html#/);
@@ -132,10 +135,11 @@ inBook('a function of the program has its final code and leads to its listing', 
     await page.goto(new URL(href, page.url()).href);
     const entry = page.locator(':target + dd');
     assert.match(await entry.innerText(),
-      /no-op entry\.\s+Code \(\d+ lines\)\s+Explained in Counting votes.*\s+Other listings \S+$/);
+      /no-op entry\.\s+Code \(\d+ lines\)\s+Explained in The no-op entry.*\s+Listings \S+$/);
     await entry.getByText('Code (').click();
     assert.match(await entry.locator('pre').innerText(), /confirmed_round\.clear/);
-    await entry.getByRole('link', { name: 'Listing' }).click();
+    await entry.getByText('Listings (').click();
+    await entry.getByRole('link', { name: 'Listing' }).last().click();
     assert.match(await page.locator('.listing:target').textContent(), /void become_leader/);
   });
 

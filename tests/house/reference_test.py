@@ -22,7 +22,14 @@ import plain_doxygen  # noqa: E402
 import plain_source  # noqa: E402
 from github_markdown import read_page  # noqa: E402
 from plain_declarations import POSTAMBLE, PREAMBLE, SourceFile  # noqa: E402
-from plain_history import Step, actions, explanation, history, lines_after  # noqa: E402
+from plain_history import (  # noqa: E402
+    Step,
+    actions,
+    explanation,
+    history,
+    later_changes,
+    lines_after,
+)
 from stored_blocks import blocks  # noqa: E402
 
 PAGES = {page.stem: read_page(page) for page in (ROOT / "docs/reference").glob("*.md")}
@@ -59,12 +66,12 @@ class Pages(unittest.TestCase):
 
 
 class Comments(unittest.TestCase):
-    def test_a_label_covers_its_group_and_a_sentence_only_its_declaration(self):
+    def test_a_label_or_a_fragment_does_not_describe_a_field(self):
         file = SourceFile(["", "// Persistent state", "int term;", "int vote;  // if any", "",
                            'auto url = "a://b";', "// The round.", "int round;",
                            "void f() { g(); }  // rule: call-g"])
-        self.assertEqual([text for _, text in plain_doxygen.comments(file, file.top_level)],
-                         ["Persistent state", "Persistent state (if any)", "", "The round.", ""])
+        self.assertEqual(plain_doxygen.undescribed(file, plain_descriptions.Descriptions()),
+                         ["term", "vote", "url", "f"])
 
     def test_a_header_of_the_library_loses_its_chapter_label(self):
         root = ElementTree.fromstring(
@@ -101,21 +108,40 @@ class Descriptions(unittest.TestCase):
             Path(folder, "a.dox").write_text(text, encoding="utf-8")
             return plain_descriptions.read(Path(folder, "a.h"), self.FILE)
 
-    def test_every_type_and_function_has_a_sentence(self):
+    def test_every_declaration_has_a_sentence(self):
         for name, file in PROGRAM.items():
             added = plain_descriptions.read(SOURCES[name], file)
             self.assertEqual(plain_doxygen.undescribed(file, added), [],
                              f"describe these in {SOURCES[name].with_suffix('.dox')}")
 
+    def test_a_function_with_a_rule_names_the_section_that_explains_it(self):
+        for name, file in PROGRAM.items():
+            added = plain_descriptions.read(SOURCES[name], file)
+            for each, _ in plain_doxygen.documentation(file, added):
+                if each.is_function and any("// rule:" in file.lines[i] for i in each.span):
+                    self.assertTrue(added.sections.get(each.start), f"add @see to {each.name}")
+
+    def test_the_state_tables_have_every_field_and_say_truly_which_are_persistent(self):
+        file = PROGRAM["raft.h"]
+        fields = {each.start: each.name.removeprefix("Server::")
+                  for each in file.by_name["Server"][0].members
+                  if plain_descriptions.command_for(file, each) == "var"}
+        groups = plain_descriptions.read(SOURCES["raft.h"], file).groups
+        self.assertCountEqual([line for group in groups for line in group.lines], fields)
+        self.assertEqual([f"PersistentState::{fields[line]}" for group in groups
+                          if group.title.startswith("Persistent") for line in group.lines],
+                         [each.name for each in file.by_name["PersistentState"][0].members])
+
     def test_every_file_of_descriptions_has_a_source(self):
         known = {path.with_suffix(".dox") for path in SOURCES.values()}
         self.assertEqual(set(plain_source.PLAIN.rglob("*.dox")) - known, set())
 
-    def test_a_description_precedes_the_comment_of_its_overload(self):
+    def test_a_description_replaces_the_comment_of_its_overload(self):
         added = self.read("/// @fn f(int a)\n/// Does\n/// it.\n")
         texts = [text for _, text in plain_doxygen.documentation(self.FILE, added)]
-        self.assertEqual(texts[1:3], ["Does it. A reason.", ""])
-        self.assertEqual(plain_doxygen.undescribed(self.FILE, added), ["Id", "f", "S", "S::g"])
+        self.assertEqual(texts[1:3], ["Does it.", ""])
+        self.assertEqual(plain_doxygen.undescribed(self.FILE, added),
+                         ["Id", "f", "S", "S::field", "S::g"])
 
     def test_a_bad_entry_is_reported_with_its_line(self):
         for entry, problem in {"@fn gone": "not in a.h", "@enum S": "not in a.h",
@@ -164,6 +190,7 @@ class History(unittest.TestCase):
         steps = steps_of("void f() {\n" + "".join(f"{call}();\n" for call in calls) + "}"
                          for calls in ("wxyz", "abc", "abcd"))
         self.assertIs(explanation(key, steps[-1].lines[key], history(key, steps)), steps[1])
+        self.assertEqual(later_changes(steps[1], history(key, steps)), steps[2:])
 
     def test_a_checkpoint_copies(self):
         self.assertEqual(history_of("a", "int a;", kind="checkpoint"), {"Copied": [0]})

@@ -19,7 +19,8 @@ import section_search  # noqa: E402
 CHAPTER = "chapters/01-background/chapter"
 PAGES = {
     "index": "# Book",
-    CHAPTER: "# 1. Votes\nIntro.\n## Ties\nA **split vote**.\n### Quorums\n**Note this.** Text.",
+    CHAPTER: "# 1. Votes\nIntro.\n## Ties\nA **split vote**.\n### Quorums\n**Note this.** Text."
+             "\n```{summary}\nIn short.\n```",
     "docs/glossary": "# Glossary\n```{glossary}\nquorum\n  Enough servers.\n```",
     "docs/reference/api": "# API\n```{cpp:function} void tick(int count)\nAdvances time.\n```",
 }
@@ -35,7 +36,7 @@ class SmallBook(unittest.TestCase):
         self.build()
 
     def build(self):
-        settings = {"extensions": "myst_parser,listing,section_search,idea_index",
+        settings = {"extensions": "myst_parser,boxes,listing,section_search,idea_index",
                     "html_theme": "furo", "templates_path": [str(ROOT / "docs/_templates")]}
         with docutils_namespace():
             Sphinx(str(self.root), None, f"{self.root}/out", f"{self.root}/doctrees", "html",
@@ -54,7 +55,8 @@ class SmallBook(unittest.TestCase):
         pages = json.loads(self.read("_static/search/passages.js").partition("=")[2].rstrip(";\n"))
         self.assertEqual([(each["anchor"], each["paragraphs"]) for each in pages[CHAPTER]],
                          [("", ["Intro."]), ("ties", ["A split vote."]),
-                          ("quorums", ["Note this. Text."])])
+                          ("quorums", ["Note this. Text."]),
+                          ("summary-chapters-01-background-chapter-1", ["In short."])])
 
     def test_ideas_and_cpp_names_have_separate_indexes(self):
         ideas = self.read("genindex.html")

@@ -6,6 +6,8 @@
 
 const [PROSE, REFERENCE, INTERNALS] = [0, 1, 2];
 const BEFORE_DECLARATION = 3; // results, if a plain word such as "tick" is also a C++ name
+const LITERAL = /^(--\S+|\S+_\S+)$/; // a flag or an identifier
+const LITERAL_WEIGHT = 2; // so that an excerpt prefers it to its separate words
 const OVERVIEW = /^(Summary|Exercises|Discussion questions|The whole program)/;
 const OVERVIEW_WEIGHT = 0.75; // these sections mention everything in their chapter
 const MIN_SHARE_OF_BEST = 0.1; // a result with a lower score is left out
@@ -88,11 +90,19 @@ function proseNamed(query, found) {
 }
 
 /**
- * The prose that has the query itself, if that is a flag or an identifier.
+ * The prose that has the query itself, if that is a flag or an identifier. Its words may all be
+ * stop words, so this looks beyond the passages that were found, which come first.
  * @param {string} query @param {PlacedPassage[]} found
  */
-const quoting = (query, found) => (!/^(--\S+|\S+_\S+)$/.test(query) ? [] : found.filter(
-  ({ part, paragraphs }) => part.tier === PROSE && paragraphs.some((p) => p.includes(query))));
+function quoting(query, found) {
+  if (!LITERAL.test(query)) return [];
+  return [...new Set([...found, ...allPassages])].filter(({ part, paragraphs, code }) =>
+    part.tier === PROSE &&
+    (paragraphs.some((text) => text.includes(query)) || isFlagIn(code, query)));
+}
+
+/** @param {string} code @param {string} query */
+const isFlagIn = (code, query) => query.startsWith("--") && code.split(" ").includes(query);
 
 /** @param {string} query */
 function searchBook(query) {
@@ -101,14 +111,16 @@ function searchBook(query) {
   const declarations = declarationsNamed(query);
   const looksLikeCode = /^\S*(_|::|[A-Z]|\.h|\.cpp|\(\))\S*$/.test(query);
   const results = new Set([
-    ...(/_|::|\.h$|\.cpp$|\(\)/.test(query) ? [] : proseNamed(query, found)),
+    ...(/^--|_|::|\.h$|\.cpp$|\(\)/.test(query) ? [] : proseNamed(query, found)),
     ...(looksLikeCode ? declarations : []),
     ...quoting(query, found),
     ...found.filter(({ part }) => part.tier === PROSE).slice(0, BEFORE_DECLARATION),
     ...declarations.slice(0, 1),
     ...found.filter(({ part }) => part.tier !== INTERNALS),
   ]);
-  return { words, results: [...results], internals: found.filter((each) => !results.has(each)) };
+  const internals = found.filter((each) => !results.has(each));
+  const marked = LITERAL.test(query) ? [new Map([[query, LITERAL_WEIGHT]]), ...words] : words;
+  return { words: marked, results: [...results], internals };
 }
 
 globalThis.searchBook = searchBook;

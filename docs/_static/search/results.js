@@ -16,7 +16,7 @@ function element(tag, properties, ...children) {
 
 /** How many of the query's words a text has. @param {string} text @param {QueryWord[]} words */
 function matchesIn(text, words) {
-  const stems = stemsOf(text);
+  const stems = [...stemsOf(text), ...text.match(/--[\w-]+|\w+_\w+/g) ?? []];
   return words.reduce((sum, word) => sum + Math.max(0, ...stems.map((s) => word.get(s) ?? 0)), 0);
 }
 
@@ -32,7 +32,7 @@ function excerptOf({ title, paragraphs }, words) {
   const to = from + EXCERPT_WORDS;
   const text = (from > 0 ? "\u2026 " : "") + all.slice(from, to).join(" ") +
     (to < all.length ? " \u2026" : "");
-  return element("p", { className: "excerpt" }, ...text.split(/(\w+(?:-\w+)*)/)
+  return element("p", { className: "excerpt" }, ...text.split(/((?:--)?\w+(?:-\w+)*)/)
     .map((piece) => (matchesIn(piece, words) >= 1 ? element("mark", {}, piece) : piece)));
 }
 

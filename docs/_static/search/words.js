@@ -15,11 +15,12 @@ const STOP_WORDS = new Set(`
   needed needs no not of ok okay on only or possible really s should so still t than that the
   their there to too use versus very vs was way we were what when where which who why will with
   work works would you your as this these those they them then such some someone understand explain
-  occur occurs exist exists bring bringing please purpose reason necessary
+  occur occurs exist exists please purpose reason necessary
   itself question algorithm protocol case used using
 `.trim().split(/\s+/));
 
 // Each line has words that learners use for one idea. Stemming covers their regular forms.
+// Add no word just to lead one question to its answer; use that word in the answer instead.
 const SYNONYMS = [
   "server node machine member replica peer host",
   "leader lead primary master",
@@ -27,7 +28,7 @@ const SYNONYMS = [
   "fail failure error exception throw",
   "majority quorum",
   "command write request operation task proposal",
-  "choose prefer pick priority pin force",
+  "choose prefer pick",
   "persist durable save store disk",
   "restart reboot",
   "alive live",
@@ -42,19 +43,16 @@ const SYNONYMS = [
   "clear reset",
   "old previous earlier late delayed",
   "random randomized jitter",
-  "find discover redirect",
+  "find discover",
   "different difference compare",
   "faster speed throughput performance",
   "lie lies byzantine malicious",
-  "scale shard",
   "clock time",
   "lock mutex",
   "witness arbiter tiebreaker",
-  "synchronized sync skew drift",
+  "synchronized sync",
+  "skew drift",
   "stall stuck hang unavailable",
-  "number many",
-  "cap cp ap",
-  "odd even",
   "configuration config reconfiguration membership",
   "reject refuse deny",
   "reply response respond acknowledge ack",
@@ -66,12 +64,8 @@ const SYNONYMS = [
   "start bootstrap initial",
   "start begin trigger",
   "op noop",
-  "phase 2pc",
-  "two 2 multiple", "three 3", "four 4", "five 5",
+  "two 2", "three 3", "four 4", "five 5",
 ];
-
-// The book discusses a cluster's size as the number of failures that it tolerates.
-const CLUSTER_SIZE = /\bhow many (server|node|machine|member|replica)s|\bcluster size/gi;
 
 const WORDS = /[a-zA-Z\d]+(?:[-_][a-zA-Z\d]+)*/g;
 const PART_BOUNDARY = /[-_ ]/;
@@ -131,8 +125,7 @@ function parseQuery(query) {
   const vocabulary = new Set([...knownWords.values()].flat());
   const compounds = new Map([...knownWords].filter(([word]) => /[-_]|[a-z][A-Z]/.test(word))
     .map(([word, stems]) => [word.toLowerCase().replace(/[-_]/g, ""), stems]));
-  const asked = wordsOf(query.replace(CLUSTER_SIZE, "number of servers tolerate"));
-  const words = asked.flatMap((word) => {
+  const words = wordsOf(query).flatMap((word) => {
     const [stems, text] = [stemsOfWord(word), word.toLowerCase()];
     if (stems.length !== 1 || vocabulary.has(stems[0])) return stems.map(withSynonyms);
     return compounds.get(text)?.map(withSynonyms) ?? [guessesFor(text)]; // as for "prevote"
