@@ -269,9 +269,12 @@ function modelOf(text, told) {
 
 /** @type {(root: Element) => { n: number, text: string }[]} */
 function guidedSteps(root) {
-  const selector = `li a.moment[href="#${root.parentElement.id}"]`;
-  return [...root.closest('.guided')?.querySelectorAll(selector) ?? []].map((link) =>
-    ({ n: parseInt(link.getAttribute('data-moment'), 10), text: link.textContent }));
+  return [...root.closest('.guided')?.querySelectorAll('ol > li') ?? []].flatMap((step) => {
+    const title = step.querySelector('a.moment, strong');
+    const moment = title?.getAttribute('data-moment') ??
+      step.querySelector('[data-event]')?.getAttribute('data-event');
+    return title && moment ? [{ n: parseInt(moment, 10), text: title.textContent }] : [];
+  });
 }
 
 function svgIn(box) {

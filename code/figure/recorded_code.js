@@ -1,6 +1,6 @@
 /**
  * The code of a figure that has a recording: a button that shows the step panel in place of the
- * drawings, and the lines to highlight in the page's listings. Other figures use acting.js.
+ * diagram, and the lines to highlight in the page's listings. Other figures use acting.js.
  */
 
 import { h } from '../drawing/html.js';
@@ -41,8 +41,8 @@ export class RecordedCode {
   #toggle() {
     const opens = !this.panel.root.isConnected;
     this.root.textContent = opens ? 'Hide code' : 'Show code';
-    this.panel.show(this.#step);
-    if (opens) this.root.closest('.figure-words').after(this.panel.root);
-    else this.panel.root.remove();
+    if (!opens) return this.panel.root.remove();
+    this.root.closest('.figure-words').after(this.panel.root);
+    this.panel.show(this.#step); // only now, because it scrolls to the deciding line
   }
 }

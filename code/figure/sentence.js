@@ -23,7 +23,9 @@ export function showWithSentence(figure, link) {
     scrollBy({ top: Math.min(top - min, 0) + Math.max(bottom - max, 0) });
   } else {
     scrollBy({ top: picture.top - min, behavior: 'instant' });
-    quote(sentence.toString().trim(), figure, link);
+    const bar = quote(sentence.toString().trim(), figure, link);
+    // The figure gives up this much of a short screen, or the bar would cover its controls.
+    figure.style.setProperty('--above', `${min + bar.offsetHeight + margin}px`);
   }
 }
 
@@ -68,4 +70,5 @@ function quote(sentence, figure, link) {
   };
   document.body.append(bar);
   observer.observe(figure);
+  return bar;
 }
