@@ -2,7 +2,9 @@
 //
 //     g++ -std=c++20 -O1 compaction.cpp -o compaction && ./compaction late
 
-#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <iomanip>
 #include <iostream>
 #include <limits>
 #include <random>
@@ -11,6 +13,7 @@
 #include <variant>
 
 #include "fuzzer.h"
+#include "shrink.h"
 
 using namespace plain;
 
@@ -30,23 +33,20 @@ bool is_durable(const Simulator& simulator) {
   return copies >= 2;
 }
 
-// Simulator::step, for a server that may have received a snapshot or restarted from one.
+// Simulator::step, with one more invariant.
 void step(Simulator& simulator, const Action& action) {
-  simulator.perform(action);
-
-  Server& raft = simulator.servers.at(action.server);
-  Simulator::flush(raft);
-  for (const Message& message : raft.outbox) {
-    simulator.network[Link{message.from, message.to}].push_back(message);
-  }
-  raft.outbox.clear();
-
-  simulator.checker.check_server(raft);
-  raft.last_applied = std::max(raft.last_applied, raft.log.start);  // load the snapshot
-  while (const auto entry = raft.next_to_apply()) {
-    simulator.checker.check_apply(raft.last_applied, *entry);
-  }
+  simulator.step(action);
   if (!is_durable(simulator)) simulator.checker.violation = "Durability";
+}
+
+// The test for the shrinker. Returns the name of the first violated invariant, or an empty string.
+std::string replay_with_durability(const Schedule& schedule) {
+  Simulator simulator;
+  for (const Action& action : schedule) {
+    step(simulator, action);
+    if (!simulator.checker.violation.empty()) break;
+  }
+  return simulator.checker.violation;
 }
 
 // Makes snapshots arrive again, after the follower has moved on.
@@ -66,50 +66,67 @@ Action late_snapshot_action(Fuzzer& fuzzer) {
   return fuzzer.aimed_action();
 }
 
-// Sometimes compacts a server's log, and then performs one action.
-void advance(Fuzzer& fuzzer, bool late) {
-  Server& raft = fuzzer.simulator.servers.at(fuzzer.random_server());
+// Sometimes compacts a server's log, and otherwise leaves the choice to the mode's generator.
+Action next_action(Fuzzer& fuzzer, bool late) {
+  const Server& raft = fuzzer.simulator.servers.at(fuzzer.random_server());
   const bool has_applied_more = raft.last_applied > raft.log.start;
-  if (has_applied_more && fuzzer.one_in(4)) raft.compact("");
-
-  const Action action = late ? late_snapshot_action(fuzzer) : fuzzer.aimed_action();
-  step(fuzzer.simulator, action);
+  if (has_applied_more && fuzzer.one_in(4)) return {.kind = Kind::compact, .server = raft.id};
+  return late ? late_snapshot_action(fuzzer) : fuzzer.aimed_action();
 }
 
-// Prints how far each server's snapshot, log and commit index reach.
-void print(const Simulator& simulator) {
-  for (const auto& [id, raft] : simulator.servers) {
-    std::cout << "  S" << id << "  snapshot to " << raft.log.start;
-    std::cout << "  log to " << raft.last_index() << "  commit " << raft.commit_index;
-    std::cout << (raft.role == Role::leader ? "  leader\n" : "\n");
+// Performs 300 actions, or stops at a violation.
+Schedule run(Fuzzer& fuzzer, bool late) {
+  Schedule schedule;
+  while (schedule.size() < 300 && fuzzer.simulator.checker.violation.empty()) {
+    schedule.push_back(next_action(fuzzer, late));
+    step(fuzzer.simulator, schedule.back());
   }
+  return schedule;
 }
 
-// Repeats a run that failed after so many actions, and shows what the last one did.
-void explain(unsigned seed, bool late, int actions) {
-  Fuzzer fuzzer{std::mt19937(seed)};
-  for (int i = 1; i < actions; ++i) advance(fuzzer, late);
-  std::cout << "seed " << seed << ", before action " << actions << ":\n";
-  print(fuzzer.simulator);
-  advance(fuzzer, late);
-  std::cout << "after it, " << fuzzer.simulator.checker.violation << " is violated:\n";
-  print(fuzzer.simulator);
+// Prints an action, and how far its server's snapshot, log and commit index reach afterward.
+void print(const Action& action, const Server& raft) {
+  const std::array kinds = {"deliver", "deliver last", "drop",    "duplicate", "timeout",
+                            "propose", "restart",      "isolate", "heal",      "compact"};
+  std::string text = kinds.at(static_cast<std::size_t>(action.kind));
+  const bool acts_on_link = action.kind <= Kind::duplicate;
+  text += " S";
+  if (acts_on_link) text += std::to_string(action.from) + "->S";
+  text += std::to_string(raft.id);
+
+  std::cout << std::setw(21) << text << "snapshot to " << raft.log.start;
+  std::cout << "  log to " << raft.last_index() << "  commit " << raft.commit_index;
+  std::cout << (raft.role == Role::leader ? "  leader\n" : "\n");
 }
 
-// Tries 10,000 seeds with 300 actions each, and explains the first that fails.
+// Shrinks a failing schedule, and prints each action that remains.
+void shrink_and_print(const Schedule& original) {
+  const Schedule schedule = shrink_with(replay_with_durability, original);
+  std::cout << "shrunk from " << original.size() << " to " << schedule.size() << " actions\n";
+  Simulator simulator;
+  for (std::size_t i = 0; i < schedule.size(); ++i) {
+    const Action& action = schedule[i];
+    step(simulator, action);
+    std::cout << std::left << std::setw(4) << i + 1;
+    print(action, simulator.servers.at(action.server));
+  }
+  std::cout << simulator.checker.violation << " is violated\n";
+}
+
+// Tries 10,000 seeds, and shrinks the shortest schedule that fails.
 unsigned count_failures(bool late) {
   const unsigned seeds = 10000;
   unsigned failures = 0;
+  Schedule shortest;
   for (unsigned seed = 1; seed <= seeds; ++seed) {
     Fuzzer fuzzer{std::mt19937(seed)};
-    const std::string& violation = fuzzer.simulator.checker.violation;
-    int actions = 0;
-    for (; actions < 300 && violation.empty(); ++actions) advance(fuzzer, late);
-    if (violation.empty()) continue;
+    const Schedule schedule = run(fuzzer, late);
+    if (fuzzer.simulator.checker.violation.empty()) continue;
     ++failures;
-    if (failures == 1) explain(seed, late, actions);
+    if (shortest.empty() || schedule.size() < shortest.size()) shortest = schedule;
   }
   std::cout << failures << " of " << seeds << " seeds failed\n";
+  if (failures > 0) shrink_and_print(shortest);
   return failures;
 }
 

@@ -34,7 +34,8 @@ add_executable(plain-experiments EXCLUDE_FROM_ALL
   ${PROJECT_SOURCE_DIR}/chapters/05-membership/experiments.cpp)
 target_include_directories(plain-experiments PRIVATE ${PROJECT_SOURCE_DIR}/code/plain/membership)
 # The compaction fuzzer needs chapter 14's headers beside a later raft.h.
-foreach(header testing/checker.h testing/simulator.h testing/fuzzer.h performance/raft.h)
+foreach(header testing/checker.h testing/simulator.h testing/fuzzer.h testing/shrink.h
+    performance/raft.h)
   cmake_path(GET header FILENAME name)
   configure_file(${PROJECT_SOURCE_DIR}/code/plain/${header} fuzzer-final/${name} COPYONLY)
 endforeach()

@@ -22,6 +22,7 @@ enum class Kind {
   restart,       // the server crashes, and restarts from its disk
   isolate,       // a partition separates the server from the other two
   heal,          // the partition ends
+  compact,       // the server replaces its applied entries with a snapshot
 };
 
 struct Action {
@@ -54,6 +55,7 @@ struct Simulator {
 
     Server& raft = servers.at(action.server);
     flush(raft);
+    load_snapshot(raft);
     for (const Message& message : raft.outbox) {
       network[Link{message.from, message.to}].push_back(message);
     }
@@ -68,6 +70,13 @@ struct Simulator {
   // Chapter 13's server needs this call, but chapter 4's has no such function.
   static void flush(auto& raft) {
     if constexpr (requires { raft.flush(); }) raft.flush();
+  }
+
+  // We have no state machine, so loading a snapshot only skips the entries that it covers.
+  static void load_snapshot(auto& raft) {
+    if constexpr (requires { raft.log.start; }) {
+      if (raft.last_applied < raft.log.start) raft.last_applied = raft.log.start;
+    }
   }
 
   void perform(const Action& action) {
@@ -86,9 +95,15 @@ struct Simulator {
       isolated = raft.id;
     } else if (action.kind == Kind::heal) {
       isolated = 0;
+    } else if (action.kind == Kind::compact) {
+      compact(raft);
     } else {
       move_message(action);
     }
+  }
+
+  static void compact(auto& raft) {
+    if constexpr (requires { raft.compact(""); }) raft.compact("");
   }
 
   void move_message(const Action& action) {
