@@ -1,55 +1,23 @@
 # The program `raft`, and the small programs that run some of its commands after a shorter build.
 # code/learn/programs.sh chooses among them, and tests/house/build_layers_test.py checks the layers.
+# code/cmake/layers.cmake lists the sources of each piece.
 
 # An installed program finds its data files relative to itself.
 cmake_path(RELATIVE_PATH CMAKE_INSTALL_FULL_DATADIR BASE_DIRECTORY ${CMAKE_INSTALL_FULL_BINDIR}
   OUTPUT_VARIABLE DATA_FROM_BIN)
 set(DATA_DEFINITION RAFT_DATA_FROM_BIN="${DATA_FROM_BIN}/${PROJECT_NAME}")
 
-# Each piece is compiled once, as one file, and linked into every program that needs it.
-function(cli_piece name) # cli_piece(NAME SOURCE...)
-  add_library(raft-${name} OBJECT EXCLUDE_FROM_ALL ${ARGN})
-  target_include_directories(raft-${name} PUBLIC ${PROJECT_SOURCE_DIR}/code)
-  target_link_libraries(raft-${name} PUBLIC fmt::fmt)
-  optimise(-O1 raft-${name})
-endfunction()
-
-function(small_program name) # small_program(NAME SOURCES SOURCE... LINKS TARGET...)
-  cmake_parse_arguments(PARSE_ARGV 1 "" "" "" "SOURCES;LINKS")
-  add_executable(${name} ${_SOURCES})
-  target_link_libraries(${name} PRIVATE ${_LINKS})
-  optimise(-O1 ${name})
-endfunction()
-
 # ---- the first layer: no simulator
 
-cli_piece(exercise-main small_programs/exercise_main.cpp console/as_typed.cpp
-  console/program_errors.cpp console/refuse.cpp files/whole_file.cpp)
-small_program(raft-check-sheet
-  SOURCES small_programs/without_simulator.cpp ../text/lines.cpp ../text/nearest_word.cpp
+cli_piece(exercise-main ${exercise-main_SOURCES})
+small_program(raft-check-sheet SOURCES ${check-sheet_SOURCES}
   LINKS raft-sheets raft-exercise-main nlohmann_json::nlohmann_json)
 
 # ---- the second layer: the simulator, with the plain and naive nodes
 
-file(GLOB DEMO_CONSOLE console/as_typed.cpp console/program_errors.cpp console/refuse.cpp
-  console/run_table.cpp console/screen.cpp console/server_table.cpp console/telling.cpp
-  console/demo_steps.cpp console/demo_tables.cpp console/enter_key.cpp console/scene.cpp
-  console/reader_program.cpp files/installation.cpp files/player_page.cpp files/program_path.cpp
-  console/crash_replay.cpp files/trace_file.cpp files/whole_file.cpp)
-file(GLOB RUN_CONSOLE console/interrupt.cpp console/node_choice.cpp console/seed_runs.cpp
-  console/run_verdict.cpp console/shell_word.cpp console/step_text.cpp console/written_over.cpp
-  console/book_comparison.cpp files/scenario_files.cpp)
-file(GLOB DEMO_COMMAND commands/command.cpp commands/command_line.cpp commands/demo.cpp)
-file(GLOB RUN_COMMAND commands/run.cpp)
-file(GLOB DEMOS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/chapters/*/demo.cpp)
-file(GLOB LATER_DEMOS ${PROJECT_SOURCE_DIR}/chapters/1[1-9]-*/demo.cpp)
-list(REMOVE_ITEM DEMOS ${LATER_DEMOS})
-
-cli_piece(console ${DEMO_CONSOLE})
-cli_piece(run-console ${RUN_CONSOLE})
-cli_piece(demos ${DEMO_COMMAND} ${DEMOS})
-cli_piece(later-demos ${LATER_DEMOS})
-cli_piece(run-command ${RUN_COMMAND})
+foreach(piece console run-console demos later-demos run-command)
+  cli_piece(${piece} ${${piece}_SOURCES})
+endforeach()
 target_compile_definitions(raft-console PRIVATE ${DATA_DEFINITION})
 target_compile_definitions(raft-demos PRIVATE RAFT_VERSION="${PROJECT_VERSION}")
 target_link_libraries(raft-demos PRIVATE CLI11::CLI11)
@@ -81,16 +49,12 @@ small_program(raft-record
     raft-player)
 
 # The program's input and output is a library, so that tests can call it.
-file(GLOB CLI_SOURCES CONFIGURE_DEPENDS console/*.cpp files/*.cpp processes/*.cpp)
-list(REMOVE_ITEM CLI_SOURCES ${DEMO_CONSOLE} ${RUN_CONSOLE})
-add_library(raft-cli STATIC ${CLI_SOURCES} $<TARGET_OBJECTS:raft-console>
+add_library(raft-cli STATIC ${cli_SOURCES} $<TARGET_OBJECTS:raft-console>
   $<TARGET_OBJECTS:raft-run-console>)
 target_link_libraries(raft-cli PUBLIC raft-tools raft-bugs raft-server PRIVATE raft-player)
 include(readline.cmake)
 
-file(GLOB COMMAND_SOURCES CONFIGURE_DEPENDS main.cpp commands/*.cpp)
-list(REMOVE_ITEM COMMAND_SOURCES ${DEMO_COMMAND} ${RUN_COMMAND})
-add_executable(raft-program ${COMMAND_SOURCES})
+add_executable(raft-program ${program_SOURCES})
 target_link_libraries(raft-program PRIVATE raft-demos raft-later-demos raft-run-command raft-cli
   raft-tutor own-raft-pipe CLI11::CLI11)
 set_target_properties(raft-program PROPERTIES OUTPUT_NAME raft)

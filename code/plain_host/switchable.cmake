@@ -5,7 +5,7 @@
 # Each copy gets a namespace of its own, plain_VERSION_FILE, so that all versions fit in one program
 # and share the files that they don't change. Namespace plain_VERSION has all names of a version.
 
-include(${CMAKE_CURRENT_LIST_DIR}/../chapter_versions.cmake)
+include(${CMAKE_CURRENT_LIST_DIR}/../cmake/chapter_versions.cmake)
 
 # Writing the same text again would recompile it.
 function(write_if_different path text)

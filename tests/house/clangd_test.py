@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""clangd reports no errors, with the flags that .clangd and code/clangd.cmake give it.
+"""clangd reports no errors, with the flags that .clangd and code/cmake/clangd.cmake give it.
 
     clangd_test.py                 check a sample of the folders whose flags are easy to get wrong
     clangd_test.py FOLDER...       check a source and a header in every folder below these

@@ -56,6 +56,7 @@ ORDER = [
     "service",      # the process: the one room with sockets
     "cli",          # the program: on top of all
     "packaging",    # CMake and Python: installed data, manual pages, Debian packages
+    "cmake",        # CMake: the toolchain, the layers and the build's functions
     "learn",        # shell: the parts of ./learn
 ]
 

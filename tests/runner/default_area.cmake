@@ -1,6 +1,6 @@
 # Limits a plain build and a plain `ctest` to the default area. The test programs of the other areas
 # move from the target `all` to `long-tests`.
-include(${PROJECT_SOURCE_DIR}/code/targets_below.cmake)
+include(${PROJECT_SOURCE_DIR}/code/cmake/targets_below.cmake)
 
 set(table ${CMAKE_CURRENT_SOURCE_DIR}/tiers.toml)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${table})

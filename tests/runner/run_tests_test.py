@@ -20,8 +20,7 @@ def copy_sample(root: Path) -> None:
     shutil.copytree(HERE, root / "tests/runner")
     shutil.copy(HERE / "sample/tiers.toml", root / "tests/runner")
     shutil.copytree(HERE.parents[1] / ".ci", root / ".ci")
-    (root / "code").mkdir()
-    shutil.copy(HERE.parents[1] / "code/targets_below.cmake", root / "code")
+    shutil.copytree(HERE.parents[1] / "code/cmake", root / "code/cmake")
 
 
 class SampleProject(unittest.TestCase):

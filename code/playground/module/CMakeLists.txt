@@ -33,8 +33,20 @@ list(TRANSFORM FOLDERS REPLACE "(.+)" "${CODE}/\\1/*.cpp" OUTPUT_VARIABLE PATTER
 file(GLOB SOURCES CONFIGURE_DEPENDS ${PATTERNS})
 # The page draws by itself: it needs what pictures are made of, but none of the program's pictures.
 # It has no files either, and checks no counters or transactions.
-list(FILTER SOURCES EXCLUDE REGEX
-  "/(rendering/(terminal|shiviz|perfetto|svg|text_width)|linearizability/(window|client_history|counter_|edn|history_|jepsen_|model_|txn_)|trace/merge|storage/file_disk)[a-z_]*[.]cpp$")
+set(UNUSED
+  linearizability/client_history.cpp linearizability/counter_model.cpp linearizability/edn.cpp
+  linearizability/history_failed_writes.cpp linearizability/history_file.cpp
+  linearizability/history_lines.cpp linearizability/jepsen_history.cpp
+  linearizability/model_explanation.cpp linearizability/model_partitions.cpp
+  linearizability/model_search.cpp linearizability/txn_checker.cpp linearizability/txn_decoder.cpp
+  linearizability/txn_model.cpp linearizability/txn_operation.cpp linearizability/txn_shrink.cpp
+  linearizability/window_svg.cpp linearizability/window_timeline.cpp rendering/perfetto.cpp
+  rendering/shiviz.cpp rendering/svg.cpp rendering/svg_labels.cpp rendering/svg_layout.cpp
+  rendering/svg_pills.cpp rendering/svg_strips.cpp rendering/svg_style.cpp rendering/terminal.cpp
+  rendering/terminal_legend.cpp rendering/text_width.cpp storage/file_disk.cpp
+  storage/file_disk_system.cpp trace/merge.cpp)
+list(TRANSFORM UNUSED PREPEND ${CODE}/)
+list(REMOVE_ITEM SOURCES ${UNUSED})
 
 # Small rather than fast: it is sent to every reader, and a run takes milliseconds either way.
 # Indexes have 64 bits and addresses 32 here; a log that is in memory is not longer than memory.

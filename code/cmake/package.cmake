@@ -34,5 +34,5 @@ endforeach()
 
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/package/raft-config-version.cmake
   COMPATIBILITY SameMajorVersion)
-install(FILES raft-config.cmake ${PROJECT_BINARY_DIR}/package/raft-config-version.cmake
+install(FILES cmake/raft-config.cmake ${PROJECT_BINARY_DIR}/package/raft-config-version.cmake
   DESTINATION ${PACKAGE} COMPONENT library)

@@ -75,4 +75,6 @@ function(write_clangd_database)
   file(GENERATE OUTPUT ${output}/compile_commands.json CONTENT "[${entries}]\n")
 endfunction()
 
-write_clangd_database()
+if(NOT CMAKE_CROSSCOMPILING AND NOT RAFT_MULTI_CONFIG)
+  write_clangd_database()
+endif()

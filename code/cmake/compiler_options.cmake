@@ -1,0 +1,27 @@
+# The warnings and other options for every file of a top-level build.
+add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion)
+option(RAFT_WERROR "Stop the build at the first compiler warning" OFF)
+if(RAFT_WERROR)
+  add_compile_options(-Werror)
+endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  # g++ 12 sees overlapping copies in std::string's operator+ that are not there (GCC bug 105651).
+  # With less optimisation, or with sanitizers, it takes an empty std::optional for a bug.
+  add_compile_options(-Wno-restrict -Wno-maybe-uninitialized)
+  # g++ first collects its garbage at twice this size, in kB. With the default of 128 MB, it spends
+  # a tenth of its time scanning template instantiations that are still in use.
+  add_compile_options(--param=ggc-min-heapsize=500000)
+else()
+  # clang 19 warns about a deprecated function inside libstdc++ 12's stable_sort and its kin.
+  add_compile_options(-Wno-deprecated-declarations)
+endif()
+
+if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
+  # Every such processor since 2008 counts bits in one instruction; ServerSet relies on it for its speed.
+  add_compile_options(-mpopcnt)
+endif()
+
+if(ZIG_TARGET)
+  # Assertions store file names. Absolute ones would publish the path of the packager's checkout.
+  add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}/=)
+endif()

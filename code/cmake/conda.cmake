@@ -1,0 +1,11 @@
+# A conda environment's compiler has its own C library, so the system's libraries do not suit it.
+cmake_path(GET CMAKE_CXX_COMPILER PARENT_PATH COMPILER_DIRECTORY)
+cmake_path(GET COMPILER_DIRECTORY PARENT_PATH COMPILER_PREFIX)
+if(EXISTS "${COMPILER_PREFIX}/conda-meta" AND NOT CMAKE_CROSSCOMPILING)
+  list(PREPEND CMAKE_PREFIX_PATH "${COMPILER_PREFIX}")
+  set(CMAKE_FIND_ROOT_PATH "${COMPILER_PREFIX}")
+  set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)
+  foreach(kind INCLUDE LIBRARY PACKAGE)
+    set(CMAKE_FIND_ROOT_PATH_MODE_${kind} ONLY)
+  endforeach()
+endif()

@@ -1,0 +1,12 @@
+# The libraries of code/CMakeLists.txt.
+
+function(raft_library name) # raft_library(NAME FOLDER...): raft::NAME is made of these folders
+  list(TRANSFORM ARGN APPEND /*.cpp OUTPUT_VARIABLE patterns)
+  file(GLOB sources CONFIGURE_DEPENDS ${patterns})
+  add_library(raft-${name} STATIC ${sources})
+  add_library(raft::${name} ALIAS raft-${name})
+  set_target_properties(raft-${name} PROPERTIES EXPORT_NAME ${name} RAFT_FOLDERS "${ARGN}")
+  target_compile_features(raft-${name} PUBLIC cxx_std_23)
+  target_include_directories(raft-${name} PUBLIC
+    $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}> $<INSTALL_INTERFACE:include>)
+endfunction()

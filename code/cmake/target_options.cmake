@@ -1,0 +1,15 @@
+# For files whose own names, or `using namespace`, must not be seen by others.
+function(compile_alone)
+  set_source_files_properties(${ARGN} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+endfunction()
+
+# optimise(LEVEL TARGET...): less than a release's -O3, where compiling takes longer than running.
+# Of a function in a header the linker keeps the first copy, however slow: so -Og is for tests alone.
+function(optimise level)
+  foreach(target ${ARGN})
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:${level}>)
+    if(NOT level STREQUAL "-O2")
+      target_compile_definitions(${target} PRIVATE RAFT_COMPILE_QUICKLY) # node/in_one_piece.h
+    endif()
+  endforeach()
+endfunction()
