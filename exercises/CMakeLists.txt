@@ -174,12 +174,16 @@ foreach(test ${tests})
   else()
     continue()
   endif()
+  sample_area(sample ${target})
+  set_property(TARGET ${target}-starter PROPERTY AREAS exercises ${sample})
+  set_property(TARGET ${target}-solution PROPERTY AREAS solutions ${sample})
   if(RAFT_PROVES_EXERCISES_IN_CPP)
     set_target_properties(${target}-starter ${target}-solution PROPERTIES EXCLUDE_FROM_ALL OFF)
     # Of the readers' programs with sanitizers nothing else is ever built.
     if(target STREQUAL exercise-2-2)
       sanitized_exercise_target(${target}-solution-sanitized ${folder} ${folder}/solution)
-      set_target_properties(${target}-solution-sanitized PROPERTIES EXCLUDE_FROM_ALL OFF)
+      set_target_properties(${target}-solution-sanitized PROPERTIES EXCLUDE_FROM_ALL OFF
+        AREAS exercises)
     endif()
   endif()
 endforeach()
@@ -199,7 +203,7 @@ if(RAFT_PROVES_EXERCISES_IN_CPP AND TARGET GTest::gmock)
     exercise_target(answer-${name} ${folder} ${with})
     generate_answer(answer-${name} ${name} ${folder} ${with} ${samples})
     target_compile_options(answer-${name} PRIVATE -w)
-    set_target_properties(answer-${name} PROPERTIES EXCLUDE_FROM_ALL OFF)
+    set_target_properties(answer-${name} PROPERTIES EXCLUDE_FROM_ALL OFF AREAS exercises)
   endforeach()
 endif()
 
@@ -249,8 +253,10 @@ file(CONFIGURE OUTPUT elections/own_raft.h CONTENT [[
 using OwnRaft = raft::ElectionOnly;
 ]])
 own_raft_target(own-raft-elections ${CMAKE_CURRENT_BINARY_DIR}/elections)
+set_target_properties(own-raft-elections PROPERTIES AREAS grading)
 if(RAFT_PROVES_EXERCISES_IN_CPP)
-  set_target_properties(own-raft-starter own-raft-book PROPERTIES EXCLUDE_FROM_ALL OFF)
+  set_target_properties(own-raft-starter own-raft-book PROPERTIES EXCLUDE_FROM_ALL OFF
+    AREAS exercises)
 endif()
 
 # Answers that crash, for tests/exercises/crashes_test.py.
@@ -263,6 +269,7 @@ if(RAFT_PROVES_EXERCISES_IN_CPP AND TARGET GTest::gmock)
   foreach(target crashing-exercise crashing-exercise-sanitized crashing-own-raft)
     target_compile_options(${target} PRIVATE -w)
     # As for a reader: a cached object could have the source paths of another checkout.
-    set_target_properties(${target} PROPERTIES EXCLUDE_FROM_ALL OFF CXX_COMPILER_LAUNCHER "")
+    set_target_properties(${target} PROPERTIES EXCLUDE_FROM_ALL OFF CXX_COMPILER_LAUNCHER ""
+      AREAS exercises)
   endforeach()
 endif()

@@ -16,3 +16,11 @@ elseif(BUILD_TESTING)
 endif()
 
 add_custom_target(long-tests) # the test programs that tests/runner takes out of `all`
+
+# The default area also proves one exercise in building and one in debugging.
+function(sample_area result name) # sets RESULT to "default" or ""
+  set(${result} "" PARENT_SCOPE)
+  if(name MATCHES "^(exercise-)?(1-1|2-10)$")
+    set(${result} default PARENT_SCOPE)
+  endif()
+endfunction()

@@ -1,5 +1,6 @@
 # `bench` is the benchmarks: they measure time, and no test depends on them. Build it with
 # `cmake --build --preset release --target bench`, run it with `build/bin/bench`.
+directory_areas(instructions)
 find_package(benchmark QUIET)
 if(benchmark_FOUND)
   file(GLOB BENCH_SOURCES CONFIGURE_DEPENDS *_bench.cpp)
@@ -24,6 +25,7 @@ add_executable(store-counts store_counts.cpp store_workloads.cpp)
 target_include_directories(store-counts PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(store-counts PRIVATE raft-store)
 optimise(-O1 store-counts)
+set_target_properties(counts store-counts PROPERTIES AREAS instructions)
 
 set(CHECK_COUNTS ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/check_counts.py $<TARGET_FILE:counts>)
 add_test(NAME bench.messages_and_allocations COMMAND ${CHECK_COUNTS})
@@ -32,7 +34,6 @@ set_tests_properties(bench.messages_and_allocations PROPERTIES LABELS counts TIM
 # The ceilings for instructions are those of one compiler on one processor.
 find_program(VALGRIND valgrind)
 if(CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
   set(reason "")
   if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
     set(reason "the instruction ceilings are for x86-64")

@@ -8,13 +8,15 @@ if(OPENSSL_FOUND)
 endif()
 
 function(chapter_test name script)
-  add_test(NAME chapters.${name} COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN})
+  add_area_test(NAME chapters.${name}
+    COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN})
 endfunction()
 
-chapter_test(reports reports_test.py -v)
+chapter_test(reports reports_test.py -v AREAS plain-short)
 chapter_test(variation proof.py 2 --only backoff-by-default)
-chapter_test(sample proof.py --sample 1 --seed 1)
+chapter_test(sample proof.py --sample 1 --seed 1 AREAS plain-short)
 find_program(CHAPTER_PROOF_COMPILER NAMES clang++ g++) # clang takes half the time
 foreach(chapter RANGE 2 13)
-  chapter_test(proof_${chapter} proof.py ${chapter} --compiler ${CHAPTER_PROOF_COMPILER})
+  chapter_test(proof_${chapter} proof.py ${chapter} --compiler ${CHAPTER_PROOF_COMPILER}
+    AREAS chapter-proof)
 endforeach()

@@ -1,8 +1,9 @@
 # Data and programs from earlier releases must keep working (README.md). Nothing here is built by
 # default: build `compat-programs`, then run `ctest -R '^compat\.'`.
-include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
+directory_areas(compat)
 
 add_custom_target(compat-programs)
+set_target_properties(compat-programs PROPERTIES AREAS compat)
 # The tests run the programs and install the libraries.
 add_dependencies(compat-programs
   raft-program raft-core raft-server raft-store raft-simulation raft-bugs raft-tools)
@@ -98,7 +99,9 @@ endforeach()
 
 if(TARGET raftd)
   add_custom_target(upgrade-programs)
-  foreach(release 5fd52e7f 94f2edb6 aea6053c 80886f32 7d229af9)
+  set(releases 5fd52e7f 94f2edb6 aea6053c 80886f32 7d229af9)
+  set(ages early early recent recent latest)
+  foreach(release age IN ZIP_LISTS releases ages)
     set(old ${CMAKE_BINARY_DIR}/releases/${release})
     add_custom_command(OUTPUT ${old}/bin/raftd ${old}/bin/replica
       COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/upgrade/build_release.sh ${release} ${old}
@@ -108,12 +111,14 @@ if(TARGET raftd)
       COMMENT "Building release ${release}"
       VERBATIM)
     add_custom_target(upgrade-${release} DEPENDS ${old}/bin/raftd)
+    set_target_properties(upgrade-${release} PROPERTIES AREAS upgrade-${age})
     add_dependencies(upgrade-${release} raftd raft-program compat-5fd52e7f-replica)
     add_dependencies(upgrade-programs upgrade-${release})
-    add_raftd_test(upgrade.${release}-raftd upgrade/raftd_test.py ${old}/bin/raftd)
-    add_test(NAME upgrade.${release}-replica COMMAND ${PYTHON} -B
+    add_raftd_test(upgrade.${release}-raftd upgrade/raftd_test.py ${old}/bin/raftd
+      AREAS upgrade-${age})
+    add_area_test(NAME upgrade.${release}-replica COMMAND ${PYTHON} -B
       ${CMAKE_CURRENT_SOURCE_DIR}/upgrade/replica_test.py $<TARGET_FILE:compat-5fd52e7f-replica>
-      ${old}/bin/replica)
+      ${old}/bin/replica AREAS upgrade-${age})
   endforeach()
 endif()
 
@@ -179,7 +184,8 @@ foreach(release 80886f32 7d229af9)
     target_include_directories(${target} BEFORE PRIVATE ${saved}/${folder})
     target_link_libraries(${target} PRIVATE exercise-frame exercise-trials)
     target_precompile_headers(${target} REUSE_FROM ${precompiled})
-    add_test(NAME compat.${target} COMMAND ${target})
+    set_target_properties(${target} PROPERTIES AREAS saved-solutions)
+    add_area_test(NAME compat.${target} COMMAND ${target} AREAS saved-solutions)
   endforeach()
 endforeach()
 

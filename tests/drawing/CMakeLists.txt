@@ -1,5 +1,4 @@
 # The drawings' modules, in node's own test runner: against traces that the program records.
-include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
 set(reason "")
 if(NOT ESBUILD)
   set(reason "raft was built without the HTML player, because esbuild is not installed")

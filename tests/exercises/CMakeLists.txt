@@ -2,35 +2,37 @@
 # the tutor.
 
 function(exercise_test name script)
-  add_test(NAME exercises.${name}
+  add_area_test(NAME exercises.${name}
     COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN}
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   set_tests_properties(exercises.${name} PROPERTIES
     ENVIRONMENT "RAFT_PROGRAM=$<TARGET_FILE:raft-program>")
 endfunction()
 
-exercise_test(pages proof.py --pages)
+exercise_test(pages proof.py --pages AREAS default pages)
 exercise_test(impossible-logs impossible_logs_test.py -v)
-exercise_test(answers-on-paper paper_answers_test.py -v)
-exercise_test(tutor tutor_test.py -v)
-exercise_test(overlapping-commands overlapping_commands_test.py -v)
-exercise_test(own-program own_program_test.py -v)
-exercise_test(watch watch_test.py -v)
-exercise_test(own-command own_command_test.py -v)
-exercise_test(python-raft python_raft_test.py)
-exercise_test(python-raft-long python_raft_test.py --long)
-exercise_test(answers-text answers_test.py text)
-exercise_test(answers-old-sheets answer_sheets_test.py -v)
+exercise_test(answers-on-paper paper_answers_test.py -v AREAS exercises)
+exercise_test(tutor tutor_test.py -v AREAS exercises)
+exercise_test(overlapping-commands overlapping_commands_test.py -v AREAS exercises)
+exercise_test(own-program own_program_test.py -v AREAS coding)
+exercise_test(watch watch_test.py -v AREAS exercises)
+exercise_test(own-command own_command_test.py -v AREAS exercises)
+exercise_test(python-raft python_raft_test.py AREAS pipe)
+exercise_test(python-raft-long python_raft_test.py --long AREAS pipe-long)
+exercise_test(answers-text answers_test.py text AREAS exercises)
+exercise_test(answers-old-sheets answer_sheets_test.py -v AREAS exercises)
 if(RAFT_PROVES_EXERCISES_IN_CPP)
-  exercise_test(answers-code answers_test.py code --programs ${CMAKE_BINARY_DIR}/exercises)
-  exercise_test(replays replays_test.py -v)
+  exercise_test(answers-code answers_test.py code --programs ${CMAKE_BINARY_DIR}/exercises
+    AREAS exercises)
+  exercise_test(replays replays_test.py -v AREAS coding)
   set_tests_properties(exercises.replays PROPERTIES RESOURCE_LOCK build-folder)
-  exercise_test(crashes crashes_test.py -v)
-  exercise_test(own-raft own_raft_tutor_test.py)
+  exercise_test(crashes crashes_test.py -v AREAS exercises)
+  exercise_test(own-raft own_raft_tutor_test.py AREAS exercises)
 endif()
+set_property(TARGET raft-check-4-19 APPEND PROPERTY AREAS default) # for reproduction-quick
 if(RAFT_TESTS_MAY_CALL_LEARN)
   exercise_test(reproduction-quick reproduction_test.py Tutor)
-  exercise_test(reproduction reproduction_test.py Answers Statements Verify)
+  exercise_test(reproduction reproduction_test.py Answers Statements Verify AREAS coding)
   set_tests_properties(exercises.reproduction-quick exercises.reproduction
     PROPERTIES RESOURCE_LOCK "raft-mine;build-folder")
 endif()
@@ -45,8 +47,9 @@ foreach(fact ${facts})
   if(NOT EXISTS ${folder}/test.cpp AND NOT TARGET raft-check-${test})
     exercise_test(${test} proof.py ${number})
   elseif(RAFT_PROVES_EXERCISES_IN_CPP)
-    exercise_test(${test}-solution proof.py ${number} --solution)
-    exercise_test(${test}-starter proof.py ${number} --starter)
+    sample_area(sample ${test})
+    exercise_test(${test}-solution proof.py ${number} --solution AREAS solutions ${sample})
+    exercise_test(${test}-starter proof.py ${number} --starter AREAS exercises ${sample})
     # The tutor calls the build, and two builds must not run in one folder at a time.
     set_tests_properties(exercises.${test}-solution exercises.${test}-starter
       PROPERTIES RESOURCE_LOCK build-folder)
@@ -54,27 +57,29 @@ foreach(fact ${facts})
 endforeach()
 
 if(RAFT_PROVES_EXERCISES_IN_CPP)
-  add_test(NAME exercises.2-2-sanitized COMMAND exercise-2-2-solution-sanitized)
+  add_area_test(NAME exercises.2-2-sanitized COMMAND exercise-2-2-solution-sanitized
+    AREAS exercises)
 endif()
 
 # The battery for a reader's own Raft, with nodes that are known.
 test_program(own-raft-tests switchable-raft own_raft_test.cpp readers.cpp
-  step_checker_test.cpp)
+  step_checker_test.cpp AREAS unit own-raft)
 # A reader's Raft has a Message of its own, and sees nothing of the book's.
 compile_alone(readers.cpp step_checker_test.cpp)
 set_source_files_properties(readers.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 target_include_directories(own-raft-tests PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}
   ${PROJECT_SOURCE_DIR}/exercises/own-raft)
-gtest_discover_tests(own-raft-tests TEST_PREFIX "own-raft." DISCOVERY_TIMEOUT 30)
+discover_tests(own-raft-tests own-raft.)
 test_program(own-raft-step-tests switchable-raft availability_steps_test.cpp client_steps_test.cpp
-  snapshot_steps_test.cpp step_reports_test.cpp)
-add_test(NAME own-raft.steps COMMAND own-raft-step-tests --gtest_brief=1)
-test_program(own-raft-saved-tests switchable-raft saved_scenario_test.cpp)
-add_test(NAME own-raft.saved-scenarios COMMAND own-raft-saved-tests --gtest_brief=1)
+  snapshot_steps_test.cpp step_reports_test.cpp AREAS unit own-raft)
+add_area_test(NAME own-raft.steps COMMAND own-raft-step-tests --gtest_brief=1 AREAS unit own-raft)
+test_program(own-raft-saved-tests switchable-raft saved_scenario_test.cpp AREAS unit own-raft)
+add_area_test(NAME own-raft.saved-scenarios COMMAND own-raft-saved-tests --gtest_brief=1
+  AREAS unit own-raft)
 
 # The whole node, the disks and the store in which a reader's rules run, with rules that are wrong.
 file(GLOB trials CONFIGURE_DEPENDS *_trials_test.cpp)
 test_program(exercise-frame-tests exercise-trials ${trials} plain_sheets_test.cpp
-  two_turnstiles_test.cpp whole_node_test.cpp)
+  two_turnstiles_test.cpp whole_node_test.cpp AREAS unit exercises)
 compile_alone(guard_trials_test.cpp plain_sheets_test.cpp)
-gtest_discover_tests(exercise-frame-tests TEST_PREFIX "exercises." DISCOVERY_TIMEOUT 30)
+discover_tests(exercise-frame-tests exercises.)

@@ -3,19 +3,24 @@ if(NOT RAFT_PROVES_EXERCISES_IN_CPP)
   return()
 endif()
 
-add_test(NAME grading.quick COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/grader_test.py)
-add_test(NAME grading.layouts COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/layouts_test.py)
+add_area_test(NAME grading.quick COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/grader_test.py
+  AREAS solutions)
+add_area_test(NAME grading.layouts COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/layouts_test.py
+  AREAS solutions)
 add_test(NAME grading.marks COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/marks_test.py Text)
-add_test(NAME grading.code-marks
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/marks_test.py Code)
-add_test(NAME grading.command COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/command_test.py)
-add_test(NAME grading.languages
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/languages_test.py)
-add_test(NAME grading.go COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/go_test.py)
-add_test(NAME grading.java COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/java_test.py)
-add_test(NAME grading.class COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/class_test.py)
+add_area_test(NAME grading.code-marks
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/marks_test.py Code AREAS grading)
+add_area_test(NAME grading.command COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/command_test.py
+  AREAS solutions)
+add_area_test(NAME grading.languages
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/languages_test.py AREAS solutions)
+add_area_test(NAME grading.go COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/go_test.py AREAS go)
+add_area_test(NAME grading.java COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/java_test.py
+  AREAS java)
+add_area_test(NAME grading.class COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/class_test.py
+  AREAS grading)
 set_tests_properties(grading.class grading.code-marks grading.java
   PROPERTIES RESOURCE_LOCK build-folder)
-add_test(NAME grading.debugging
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/debugging_test.py)
+add_area_test(NAME grading.debugging
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/debugging_test.py AREAS coding)
 set_tests_properties(grading.debugging PROPERTIES RESOURCE_LOCK build-folder)

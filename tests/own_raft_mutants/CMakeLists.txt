@@ -12,7 +12,7 @@ add_custom_command(OUTPUT ${generated}/one_class.h ${generated}/mutants.json
     ../mutation/schemata.py
   VERBATIM)
 add_executable(own-raft-mutants main.cpp mutated_server.cpp ${generated}/one_class.h)
-set_target_properties(own-raft-mutants PROPERTIES
+set_target_properties(own-raft-mutants PROPERTIES AREAS own-raft
   RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
 compile_alone(main.cpp mutated_server.cpp)
 # The linter runs before the header is generated, and finds the original instead.
@@ -23,7 +23,7 @@ target_compile_definitions(own-raft-mutants PRIVATE
 target_link_libraries(own-raft-mutants PRIVATE own-raft-levels)
 optimise(-O1 own-raft-mutants)
 
-add_test(NAME own-raft.mutants
+add_area_test(NAME own-raft.mutants
   COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/grade_mutants.py
     --program $<TARGET_FILE:own-raft-mutants> --sample 50 --verify 5 --jobs 1
-    --seed 19) # a sample without the late levels' survivors, which take seconds each
+    --seed 19 AREAS own-raft) # a sample without the late levels' survivors, which take seconds each

@@ -1,5 +1,6 @@
 # The libraries from outside: a project of its own (outside/) finds them installed, or takes this one
 # in as a folder, and leads three servers.
+directory_areas(package)
 set(PREFIX ${CMAKE_CURRENT_BINARY_DIR}/prefix)
 add_test(NAME package.install COMMAND sh -c "rm -rf '${PREFIX}' &&
   '${CMAKE_COMMAND}' --install '${PROJECT_BINARY_DIR}' --component library --prefix '${PREFIX}'")
@@ -18,7 +19,6 @@ set_tests_properties(package.found PROPERTIES FIXTURES_REQUIRED installed-packag
 outside(taken_in -DRAFT_SOURCE=${PROJECT_SOURCE_DIR})
 
 # The counter example, built outside the checkout and run as three processes.
-include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
 set(missing "")
 if(NOT TARGET raft-net)
   set(missing "libboost-dev or libssl-dev is not installed")

@@ -1,5 +1,4 @@
 # The module from JavaScript, and the JavaScript that leads it: where the module can be made.
-include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
 if(RAFT_PLAYGROUND)
   set(reason "")
   if(NOT TARGET playground)
@@ -11,9 +10,11 @@ if(RAFT_PLAYGROUND)
     add_node_test("${reason}" playground.${name} ${test})
     set_tests_properties(playground.${name} PROPERTIES ENVIRONMENT "RAFT_BUILD=${CMAKE_BINARY_DIR}")
   endforeach()
+  label_test(playground.equality unit)
   foreach(half even odd)
     set(name playground.every_node_${half})
-    add_node_test("${reason}" ${name} ${CMAKE_CURRENT_SOURCE_DIR}/equality.test.mjs)
+    add_node_test("${reason}" ${name} ${CMAKE_CURRENT_SOURCE_DIR}/equality.test.mjs
+      AREAS playground)
     set_tests_properties(${name} PROPERTIES
       ENVIRONMENT "RAFT_BUILD=${CMAKE_BINARY_DIR};RAFT_EVERY_NODE=${half}" TIMEOUT 3600)
   endforeach()

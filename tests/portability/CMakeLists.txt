@@ -4,7 +4,6 @@ if(NOT CMAKE_SYSTEM_NAME STREQUAL "Linux")
   return()
 endif()
 
-include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
 set(code ${PROJECT_SOURCE_DIR}/code)
 set(pipe ${PROJECT_SOURCE_DIR}/exercises/own-raft/pipe)
 add_library(macos-branches OBJECT ${code}/cli/files/program_path.cpp

@@ -1,8 +1,7 @@
 # Everything that can happen to three processes, for half a minute.
 # `tests/processes/faults.py build/bin/raftd build/bin/raft 3600 7` is the long form.
-include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
 if(RAFT_SERVICE)
-  add_raftd_test(processes.faults faults.py $<TARGET_FILE:raft-program> 40)
+  add_raftd_test(processes.faults faults.py $<TARGET_FILE:raft-program> 40 AREAS service)
   set_tests_properties(processes.faults PROPERTIES TIMEOUT 300)
-  add_raftd_test(processes.full_disk full_disk.py)
+  add_raftd_test(processes.full_disk full_disk.py AREAS service)
 endif()

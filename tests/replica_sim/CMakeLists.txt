@@ -1,13 +1,14 @@
 # The library's replica, in the environment of the member simulation (code/member_sim/).
 if(NOT TARGET raft-net)
+  add_test_unless("raft::net is not built" replica_sim.short_campaign AREAS unit member)
   return()
 endif()
 test_program(replica_sim-tests simulated-members
-  campaign_test.cpp replica_run.cpp simulated_replicas.cpp)
+  campaign_test.cpp replica_run.cpp simulated_replicas.cpp AREAS unit member)
 target_link_libraries(replica_sim-tests PRIVATE raft-net raft-simulation)
-add_test(NAME replica_sim.short_campaign COMMAND replica_sim-tests)
+add_area_test(NAME replica_sim.short_campaign COMMAND replica_sim-tests AREAS unit)
 # This takes too long without optimization.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
-  add_test(NAME replica_sim.long_campaign COMMAND replica_sim-tests)
+  add_area_test(NAME replica_sim.long_campaign COMMAND replica_sim-tests AREAS member)
   set_tests_properties(replica_sim.long_campaign PROPERTIES ENVIRONMENT RAFT_SEEDS=2000)
 endif()

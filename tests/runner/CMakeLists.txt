@@ -1,20 +1,49 @@
-# Gives plain `ctest` a default timeout, and the areas of tiers.toml as labels. Add this directory
-# last, because ctest can label only the tests that it has already read.
+# Gives plain `ctest` a default timeout, labels the tests with their areas, and makes a target
+# programs-AREA for each area. Add this directory last, because it reads all the others.
 set(RAFT_TEST_TIMEOUT 1800 CACHE STRING "Seconds after which ctest stops a test with no TIMEOUT")
 file(WRITE ${PROJECT_BINARY_DIR}/DartConfiguration.tcl "TimeOut: ${RAFT_TEST_TIMEOUT}\n")
 
-find_program(PYTHON python3 REQUIRED)
-file(CONFIGURE OUTPUT labels.cmake @ONLY CONTENT [[
-execute_process(
-  COMMAND [==[@PYTHON@]==] -B [==[@CMAKE_CURRENT_SOURCE_DIR@/labels.py]==]
-    [==[@CMAKE_CURRENT_SOURCE_DIR@/tiers.toml]==] [==[@PROJECT_BINARY_DIR@]==]
-  OUTPUT_VARIABLE commands COMMAND_ERROR_IS_FATAL ANY)
-cmake_language(EVAL CODE "${commands}")
-]])
+function(label_tests_below directory)
+  get_directory_property(tests DIRECTORY ${directory} TESTS)
+  foreach(test ${tests})
+    get_directory_property(areas DIRECTORY ${directory} AREAS_OF_${test})
+    if(NOT areas)
+      get_directory_property(areas DIRECTORY ${directory} AREAS)
+    endif()
+    areas_in_preset(areas ${test} ${areas})
+    run_in_ctest("set_tests_properties([[${test}]] PROPERTIES LABELS [[${areas}]])")
+  endforeach()
+  get_directory_property(children DIRECTORY ${directory} SUBDIRECTORIES)
+  foreach(child ${children})
+    label_tests_below(${child})
+  endforeach()
+endfunction()
+label_tests_below(${PROJECT_SOURCE_DIR})
+get_property(commands GLOBAL PROPERTY RAFT_CTEST_COMMANDS)
+file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/labels.cmake "${commands}")
 set_property(DIRECTORY PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/labels.cmake)
 
+include(${PROJECT_SOURCE_DIR}/code/cmake/targets_below.cmake)
+targets_below(targets ${PROJECT_SOURCE_DIR})
+foreach(area ${RAFT_PRESET_AREAS})
+  add_custom_target(programs-${area})
+endforeach()
+foreach(target ${targets})
+  get_property(named TARGET ${target} PROPERTY AREAS)
+  get_property(excluded TARGET ${target} PROPERTY EXCLUDE_FROM_ALL)
+  areas_in_preset(areas ${target} ${named})
+  foreach(area ${areas})
+    if(area IN_LIST named OR NOT excluded) # the catch-all takes only what is in `all`
+      add_dependencies(programs-${area} ${target})
+    endif()
+  endforeach()
+  if(NOT excluded AND NOT "default" IN_LIST areas)
+    list(APPEND long_test_programs ${target})
+  endif()
+endforeach()
+
 option(RAFT_DEFAULT_AREA_ONLY "Limit a plain build and a plain ctest to the default tests" ON)
-if(RAFT_DEFAULT_AREA_ONLY)
+if(RAFT_DEFAULT_AREA_ONLY AND TARGET programs-default)
   include(default_area.cmake)
 else()
   file(REMOVE ${PROJECT_BINARY_DIR}/CTestCustom.cmake)

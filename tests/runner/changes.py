@@ -4,9 +4,10 @@ import subprocess
 import tomllib
 from collections.abc import Sequence
 from dataclasses import dataclass
+from fnmatch import fnmatchcase
 from pathlib import Path
 
-from tiers import DEFAULT, Table, UsageError, matches
+from tiers import DEFAULT, Table, UsageError
 
 FILES_SHOWN = 3
 NAME_AREAS = "Name the areas instead, as in ./learn test default lint"
@@ -21,9 +22,9 @@ class Row:
     paths: Sequence[str] = ()
     alone: bool = False
 
-    def patterns(self) -> list[str]:
-        return [*self.paths,
-                *(f"{top}/{folder}/*" for top in ("code", "tests") for folder in self.folders)]
+    def matches(self, file: str) -> bool:
+        folders = [f"{top}/{folder}/*" for top in ("code", "tests") for folder in self.folders]
+        return any(fnmatchcase(file, pattern) for pattern in [*self.paths, *folders])
 
 
 def load(file: Path) -> list[Row]:
@@ -34,7 +35,7 @@ def load(file: Path) -> list[Row]:
 
 
 def areas_of(rows: Sequence[Row], file: str) -> tuple[str, ...]:
-    row = next((row for row in rows if matches(file, row.patterns())), Row([]))
+    row = next((row for row in rows if row.matches(file)), Row([]))
     return (*row.areas,) if row.alone else (DEFAULT, "lint", *row.areas)
 
 

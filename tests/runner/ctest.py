@@ -20,6 +20,7 @@ OUTPUT_BYTES = str(16 << 20)
 @dataclass(frozen=True)
 class Test:
     name: str
+    labels: Sequence[str]
     skip_patterns: Sequence[str]  # its SKIP_REGULAR_EXPRESSION
 
 
@@ -29,7 +30,8 @@ def list_tests(preset: str) -> list[Test]:
     tests = []
     for test in json.loads(listing)["tests"]:
         properties = {entry["name"]: entry["value"] for entry in test.get("properties", [])}
-        tests.append(Test(test["name"], properties.get("SKIP_REGULAR_EXPRESSION", [])))
+        tests.append(Test(test["name"], properties.get("LABELS", []),
+                          properties.get("SKIP_REGULAR_EXPRESSION", [])))
     return tests
 
 

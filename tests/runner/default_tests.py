@@ -1,20 +1,18 @@
 #!/usr/bin/python3
 """Prints the CTest commands that limit a plain `ctest` to the default area.
 
-    default_tests.py TABLE BUILD_DIRECTORY CTEST_PROGRAM
+    default_tests.py BUILD_DIRECTORY CTEST_PROGRAM
 
 ctest runs this each time it starts. It has no setting for a default selection, and does not show
 its options to a script, so this reads them from the parent process.
 """
 
+import json
 import os
 import re
 import subprocess
 import sys
 from pathlib import Path
-
-from labels import test_names
-from tiers import DEFAULT, Table, UsageError
 
 # With these, the user chooses among all tests. Editors ask for the list as JSON.
 SELECTION = re.compile(r"-L(?!E)|-[RI]|--(label-regex|tests-|preset|print-labels|show-only=json)")
@@ -38,22 +36,18 @@ def failed_in_default_run(build: Path, ctest: str) -> bool:
     return numbered.issuperset(failed)
 
 
-def main(table_file: str, build: str, ctest: str) -> None:
+def main(build: str, ctest: str) -> None:
     arguments = parent_arguments()
     if "--rerun-failed" in arguments:
         if not failed_in_default_run(Path(build), ctest):
             return
     elif any(SELECTION.match(argument) for argument in arguments):
         return
-    table = Table.load(Path(table_file))
-    others = [test for test in test_names(Path(build, "CTestTestfile.cmake"))
-              if not table.runs(table.areas[DEFAULT], test)]
+    listing = subprocess.check_output([ctest, "--show-only=json-v1", "-LE", "^default$"], cwd=build)
+    others = [test["name"] for test in json.loads(listing)["tests"]]
     print("set(CTEST_CUSTOM_TESTS_IGNORE", *(f"[==[{test}]==]" for test in others), ")")
     print('message("Selecting the default area. ./learn test --help lists the others.")')
 
 
 if __name__ == "__main__":
-    try:
-        main(*sys.argv[1:])
-    except UsageError as mistake:
-        sys.exit(str(mistake))
+    main(*sys.argv[1:])

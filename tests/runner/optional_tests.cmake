@@ -1,14 +1,17 @@
 # Tests that need something this machine may lack. They are always registered, so that a missing
-# tool shows up as a skip instead of as a shorter list of tests.
+# tool shows up as a skip instead of as a shorter list of tests. Each also takes AREAS AREA...
 include_guard(GLOBAL)
+include(${CMAKE_CURRENT_LIST_DIR}/areas.cmake)
 
 # add_test_unless(REASON NAME COMMAND...): a test that reports a skip if REASON is not empty. The
 # command, too, can skip by printing "skipped: why" and exiting with 77.
 function(add_test_unless reason name)
   if(reason)
+    cmake_parse_arguments(arg "" "" AREAS ${ARGN})
     add_test(NAME ${name} COMMAND sh -c "echo \"skipped: $0\" && exit 77" "${reason}")
+    label_test(${name} ${arg_AREAS})
   else()
-    add_test(NAME ${name} COMMAND ${ARGN})
+    add_area_test(NAME ${name} COMMAND ${ARGN})
   endif()
   set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77)
 endfunction()
@@ -19,7 +22,7 @@ function(add_node_test reason name file)
   if(NOT NODE)
     set(reason "node is not installed")
   endif()
-  add_test_unless("${reason}" ${name} ${NODE} --test --test-reporter=tap ${file})
+  add_test_unless("${reason}" ${name} ${NODE} --test --test-reporter=tap ${file} ${ARGN})
 endfunction()
 
 # add_raftd_test(NAME SCRIPT ARGUMENT...): a Python script whose first argument is raftd.

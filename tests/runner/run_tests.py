@@ -39,7 +39,7 @@ def results_file(step: Step) -> Path:
 
 
 def steps_for(table: Table, words: Sequence[str]) -> list[Step]:
-    return [step for area in table.select(words) for step in steps_of(table, area)]
+    return [step for area in table.select(words) for step in steps_of(area)]
 
 
 def plan(steps: Sequence[Step]) -> None:

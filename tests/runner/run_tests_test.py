@@ -23,6 +23,10 @@ def copy_sample(root: Path) -> None:
     shutil.copytree(HERE.parents[1] / "code/cmake", root / "code/cmake")
 
 
+def replace(file: Path, old: str, new: str) -> None:
+    file.write_text(file.read_text(encoding="utf-8").replace(old, new), encoding="utf-8")
+
+
 class SampleProject(unittest.TestCase):
     root: Path
     maxDiff = None
@@ -37,6 +41,7 @@ class SampleProject(unittest.TestCase):
 
     def setUp(self) -> None:
         self.table = Path(shutil.copy(HERE / "sample/tiers.toml", self.root / "tests/runner"))
+        self.lists = Path(shutil.copy(HERE / "sample/CMakeLists.txt", self.root))
 
     def runner(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run([sys.executable, "-B", str(HERE / "run_tests.py"), *arguments],
@@ -48,7 +53,7 @@ class SampleProject(unittest.TestCase):
             self.runner("run", step.split()[0])
         return self.runner("report", area).stdout.strip().splitlines()
 
-    def test_the_default_tier_builds_and_runs_only_what_no_area_lists(self) -> None:
+    def test_the_default_tier_builds_and_runs_only_what_names_no_area(self) -> None:
         (self.root / "build/slow-built").unlink(missing_ok=True)
         self.assertEqual(self.run_area("default"), ["2 passed, 0 failed, 0 skipped"])
         self.assertTrue((self.root / "build/quick-built").exists())
@@ -109,13 +114,11 @@ class SampleProject(unittest.TestCase):
         self.assertIn("error: no", report)
         self.assertIn("0 passed, 2 failed, 0 skipped", report)
 
-    def test_a_pattern_that_matches_nothing_fails_its_area_and_the_default_tier(self) -> None:
-        text = self.table.read_text(encoding="utf-8")
-        self.table.write_text(text.replace('"slow.*"', '"slow.*", "gone.*"'), encoding="utf-8")
-        for area in ("default", "slow"):
-            report = "\n".join(self.run_area(area))
-            self.assertIn("No test matches 'gone.*'", report)
-            self.assertIn(" 1 failed", report)
+    def test_an_area_without_tests_and_a_test_in_an_unknown_area_fail(self) -> None:
+        replace(self.lists, "slow-built AREAS slow", "slow-built AREAS fails")
+        self.assertIn("This area has no test", "".join(self.run_area("slow")))
+        replace(self.lists, "AREAS node", "AREAS nod")
+        self.assertIn("node.suite cannot be in the area 'nod'", "".join(self.run_area("default")))
 
     def ctest(self, *arguments: str) -> str:
         return subprocess.run(["ctest", "--test-dir", "build", *arguments], cwd=self.root,
@@ -126,11 +129,17 @@ class SampleProject(unittest.TestCase):
         return [test["name"] for test in listing["tests"]]
 
     def test_ctest_has_the_areas_as_labels_also_for_discovered_cases(self) -> None:
+        replace(self.lists, "cases PROPERTIES AREAS skips", 'cases PROPERTIES AREAS "skips;slow"')
+        replace(self.lists, "cases skips.)", "cases skips.)\nlabel_cases(cases Passes node)")
         self.runner("run", "build-skips")
         self.assertEqual(self.labeled("default"), ["passes"])
         self.assertIn("skips.Sample.Skips", self.labeled("skips"))
-        text = self.table.read_text(encoding="utf-8")
-        self.table.write_text(text.replace('"slow.*"', '"passes"'), encoding="utf-8")
+        self.assertIn("skips.Sample.Skips", self.labeled("slow"))
+        self.assertEqual(self.labeled("node"), ["skips.Sample.Passes", "node.suite"])
+
+    def test_the_catch_all_takes_the_areas_of_other_presets_except_what_it_omits(self) -> None:
+        replace(self.table, "[slow]", 'omits = ["pass*"]\n[slow]\npreset = "asan"')
+        self.runner("run", "build-default")
         self.assertEqual(self.labeled("default"), ["slow.passes"])
 
     def test_ctest_has_a_default_timeout(self) -> None:
@@ -167,8 +176,9 @@ class PlainCMake(unittest.TestCase):
     def test_the_failed_test_is_rerun_after_either_kind_of_run(self) -> None:
         self.assertEqual(self.ctest("-L", "slow"), (False, ["slow.passes"]))
         self.assertEqual(self.ctest("--rerun-failed"), (False, ["slow.passes"]))
-        table = self.root / "tests/runner/tiers.toml"
-        table.write_bytes(table.read_bytes().replace(b'"fails.*"', b'"fails.[aem]*"'))
+        replace(self.root / "CMakeLists.txt", "add_custom_target(long-tests)",
+                "add_custom_target(long-tests)\nlabel_test(fails.with_a_skip default)")
+        self.cmake("-B", "build")
         self.assertEqual(self.ctest(), (False, ["passes", "fails.with_a_skip"]))
         self.assertEqual(self.ctest("--rerun-failed"), (False, ["fails.with_a_skip"]))
 

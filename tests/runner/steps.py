@@ -1,5 +1,6 @@
 """The steps of a test area: build its programs, build its documents, run its tests or script."""
 
+import re
 import subprocess
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
@@ -7,10 +8,9 @@ from functools import partial
 from pathlib import Path
 
 import ctest
-import targets
 from results import Outcome, Result
 from skips import results_of
-from tiers import Area, Table, matches
+from tiers import Area
 
 SKIP_EXIT_CODE = 77
 
@@ -24,16 +24,16 @@ class Step:
     run: Callable[[], list[Result]]
 
 
-def steps_of(table: Table, area: Area) -> Iterator[Step]:
-    if area.catch_all or area.targets or area.programs:
+def steps_of(area: Area) -> Iterator[Step]:
+    if area.has_tests or area.targets:
         yield Step(f"build-{area.name}", area, "build", f"building ({area.name})",
-                   partial(build, table, area))
+                   partial(build, area))
     for document in area.documents:
         yield Step(f"make-{document}", area, "document", f"making {document}, warnings as errors",
                    partial(make_document, area, document))
-    if area.catch_all or area.tests:
+    if area.has_tests:
         yield Step(f"test-{area.name}", area, "test", f"testing ({area.name})",
-                   partial(run_tests, table, area))
+                   partial(run_tests, area))
     if area.command:
         yield Step(f"run-{area.name}", area, "test", f"checking ({area.name})",
                    partial(run_command, area.name, area.command))
@@ -58,12 +58,19 @@ def cmake_build(name: str, preset: str, wanted: Sequence[str]) -> list[Result]:
     return run_command(name, ["cmake", "--build", "--preset", preset, "--target", *wanted])
 
 
+def existing_targets(preset: str) -> list[str]:
+    directory = Path("build") if preset == "release" else Path("build", preset)
+    listing = subprocess.check_output(["ninja", "-C", directory, "-t", "targets", "all"],
+                                      encoding="utf-8")
+    return re.findall(r"^([\w.+-]+): \S+$", listing, re.MULTILINE)
+
+
 def no_such_target(area: Area, target: str) -> Result:
     return Result(f"{area.name} ({target})", Outcome.SKIPPED,
                   "CMake did not create this target; ./learn doctor lists missing packages")
 
 
-def build(table: Table, area: Area) -> list[Result]:
+def build(area: Area) -> list[Result]:
     """Builds what the area runs. A successful build is not a test, so it has no result."""
     def failures(wanted: Sequence[str]) -> list[Result]:
         results = cmake_build(f"building ({area.name})", area.preset, wanted) if wanted else []
@@ -71,34 +78,22 @@ def build(table: Table, area: Area) -> list[Result]:
 
     if failed := failures(["build.ninja"]):  # an edited CMake file may add or remove targets
         return failed
-    existing = targets.named(area.preset)
-    patterns = [*area.targets, *area.programs]
-    wanted = [target for target in existing
-              if matches(target, patterns) and not matches(target, area.omits)]
-    absent = [no_such_target(area, pattern) for pattern in patterns
-              if not any(matches(target, [pattern]) for target in wanted)]
-    if area.catch_all:
-        wanted += [path for path in targets.in_all(area.preset)
-                   if not table.is_reserved(area.preset, Path(path).name)
-                   and Path(path).name != "default-area"]  # its documents have their own steps
-    return absent + failures(wanted)
+    existing = existing_targets(area.preset)
+    wanted = [*area.targets, f"programs-{area.name}"] if area.has_tests else area.targets
+    absent = [no_such_target(area, target) for target in wanted if target not in existing]
+    return absent + failures([target for target in wanted if target in existing])
 
 
 def make_document(area: Area, target: str) -> list[Result]:
-    if target not in targets.named(area.preset):
+    if target not in existing_targets(area.preset):
         return [no_such_target(area, target)]
     return cmake_build(target, area.preset, [target])
 
 
-def run_tests(table: Table, area: Area) -> list[Result]:
+def run_tests(area: Area) -> list[Result]:
     tests = ctest.list_tests(area.preset)
-    names = [test.name for test in tests]
-    # The catch-all area checks every pattern, because it receives the tests that a stale one lost.
-    checked = table.in_preset(area.preset) if area.catch_all else [area]
-    results = [Result(f"tiers.toml [{other.name}]", Outcome.FAILED,
-                      f"No test matches '{pattern}'. Correct or remove it in "
-                      "tests/runner/tiers.toml.")
-               for other in checked for pattern in other.stale_patterns(names)]
-    if selected := {name for name in names if table.runs(area, name)}:
-        results += ctest.run(area.preset, tests, selected)
-    return results
+    selected = {test.name for test in tests if area.name in test.labels}
+    if not selected:
+        return [Result(area.name, Outcome.FAILED, "This area has no test. Register one with "
+                       f"AREAS {area.name}, or remove the area from tests/runner/tiers.toml.")]
+    return ctest.run(area.preset, tests, selected)

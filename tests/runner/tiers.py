@@ -1,23 +1,16 @@
-"""The table of test areas (tiers.toml), and which tests and build targets belong to each."""
+"""The table of test areas (tiers.toml), and which of them a command selects."""
 
 import difflib
 import tomllib
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from fnmatch import fnmatchcase
 from pathlib import Path
 
 DEFAULT = "default"
-# gtest_discover_tests registers TARGET_NOT_BUILT until the program exists and can list its tests.
-NOT_BUILT = "_NOT_BUILT"
 
 
 class UsageError(Exception):
     """A mistake on the command line or in the table. The message is for the user."""
-
-
-def matches(name: str, patterns: Iterable[str]) -> bool:
-    return any(fnmatchcase(name, pattern) for pattern in patterns)
 
 
 @dataclass(frozen=True)
@@ -33,26 +26,15 @@ class Area:
     needs: Sequence[str] = ()
     preset: str = "release"
     targets: Sequence[str] = ()
-    programs: Sequence[str] = ()
     documents: Sequence[str] = ()
-    tests: Sequence[str] = ()
+    ctest: bool | None = None
     catch_all: bool = False
     omits: Sequence[str] = ()
     command: Sequence[str] = ()
 
-    def lists(self, test: str) -> bool:
-        if matches(test.removesuffix(NOT_BUILT), self.omits):
-            return False
-        if test.endswith(NOT_BUILT):
-            return matches(test.removesuffix(NOT_BUILT), self.programs)
-        return matches(test, self.tests)
-
-    def stale_patterns(self, tests: Sequence[str]) -> list[str]:
-        """The patterns that match no test. Empty while an unbuilt program hides its tests."""
-        if any(test.endswith(NOT_BUILT) and self.lists(test) for test in tests):
-            return []
-        return [pattern for pattern in self.tests
-                if not any(fnmatchcase(test, pattern) for test in tests)]
+    @property
+    def has_tests(self) -> bool:
+        return not self.command if self.ctest is None else self.ctest
 
 
 class Table:
@@ -101,14 +83,3 @@ class Table:
 
     def in_preset(self, preset: str) -> list[Area]:
         return [area for area in self.areas.values() if area.preset == preset]
-
-    def runs(self, area: Area, test: str) -> bool:
-        if area.catch_all and not area.lists(test):
-            return not (matches(test.removesuffix(NOT_BUILT), area.omits)
-                        or any(other.lists(test) for other in self.in_preset(area.preset)))
-        return area.lists(test)
-
-    def is_reserved(self, preset: str, target: str) -> bool:
-        """Whether the preset's catch-all area must not build the target."""
-        return any(matches(target, [*area.programs, *area.omits])
-                   for area in self.in_preset(preset))

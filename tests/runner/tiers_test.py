@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Selection of areas, tests and targets, and the consistency of the real tiers.toml."""
+"""Selection of areas, and the consistency of the real tiers.toml."""
 
 import re
 import tempfile
@@ -12,9 +12,9 @@ from tiers import Area, Table, UsageError
 HERE = Path(__file__).resolve().parent
 TABLE = Table([
     Area("default", "quick", catch_all=True),
-    Area("disk", "slow", includes=["wal"], tests=["disk.*"], programs=["disk-*"], targets=["raft"]),
-    Area("wal", "slow", tests=["wal.long"]),
-    Area("asan", "sanitized", preset="asan", tests=["core.*"], programs=["core-tests"]),
+    Area("disk", "slow", includes=["wal"], targets=["raft"]),
+    Area("wal", "slow"),
+    Area("asan", "sanitized", preset="asan"),
 ])
 
 
@@ -22,12 +22,8 @@ def selected(*words: str) -> list[str]:
     return [area.name for area in TABLE.select(words)]
 
 
-def areas_of(test: str) -> list[str]:
-    return [area.name for area in TABLE.in_preset("release") if TABLE.runs(area, test)]
-
-
 def checks_something(area: Area) -> bool:
-    return bool(area.catch_all or area.tests or area.command or area.documents)
+    return bool(area.has_tests or area.command or area.documents)
 
 
 class Selection(unittest.TestCase):
@@ -40,47 +36,6 @@ class Selection(unittest.TestCase):
     def test_an_unknown_area_is_answered_with_the_list(self) -> None:
         with self.assertRaisesRegex(UsageError, r"(?s)'dsk'\. Did you mean 'disk'.*asan +sanit"):
             selected("wal", "dsk")
-
-    def test_an_unlisted_test_is_in_the_default_tier(self) -> None:
-        self.assertEqual(areas_of("wal.long"), ["wal"])
-        self.assertEqual(areas_of("wal.long_and_new"), ["default"])
-
-    def test_an_area_takes_nothing_from_another_preset(self) -> None:
-        self.assertEqual(areas_of("core.all"), ["default"])
-        self.assertFalse(TABLE.is_reserved("release", "core-tests"))
-
-    def test_programs_are_reserved_and_shared_targets_are_not(self) -> None:
-        self.assertTrue(TABLE.is_reserved("release", "disk-tests"))
-        self.assertFalse(TABLE.is_reserved("release", "raft"))
-
-    def test_an_area_omits_tests_that_its_patterns_match(self) -> None:
-        area = Area("wal", "", tests=["wal.*"], omits=["wal.long"])
-        self.assertEqual([area.lists("wal.short"), area.lists("wal.long")], [True, False])
-
-    def test_a_catch_all_area_neither_builds_nor_runs_what_it_omits(self) -> None:
-        area = Area("all", "", catch_all=True, omits=["wal-tests", "wal.*"])
-        table = Table([area])
-        tests = ["wal.long", "wal-tests_NOT_BUILT", "disk.full"]
-        self.assertEqual([test for test in tests if table.runs(area, test)], ["disk.full"])
-        self.assertTrue(table.is_reserved("release", "wal-tests"))
-        self.assertFalse(table.is_reserved("release", "disk-tests"))
-
-    def test_a_catch_all_area_shares_the_tests_that_it_lists(self) -> None:
-        table = Table([Area("all", "", catch_all=True, tests=["wal.short"]),
-                       Area("wal", "", tests=["wal.*"])])
-        for test, names in (("wal.short", ["all", "wal"]), ("wal.long", ["wal"]), ("new", ["all"])):
-            self.assertEqual([name for name, area in table.areas.items() if table.runs(area, test)],
-                             names)
-
-    def test_an_unbuilt_program_belongs_to_the_area_that_builds_it(self) -> None:
-        self.assertEqual(areas_of("disk-tests_NOT_BUILT"), ["disk"])
-        self.assertEqual(areas_of("core-tests_NOT_BUILT"), ["default"])
-
-    def test_a_pattern_is_stale_only_if_no_unbuilt_program_could_match_it(self) -> None:
-        disk = TABLE.areas["disk"]
-        self.assertEqual(disk.stale_patterns(["wal.long"]), ["disk.*"])
-        self.assertEqual(disk.stale_patterns(["disk.full"]), [])
-        self.assertEqual(disk.stale_patterns(["disk-tests_NOT_BUILT"]), [])
 
     def test_a_misspelled_key_is_named_with_its_area(self) -> None:
         with tempfile.TemporaryDirectory() as folder:
@@ -133,30 +88,6 @@ class RealTable(unittest.TestCase):
         self.assertEqual([name for name, area in self.table.areas.items()
                           if checks_something(area) and name not in run], [])
 
-    def test_the_default_area_tests_what_the_book_teaches_and_raftd(self) -> None:
-        for test in ("plain.programs", "plain.security_quick", "house.quick_start", "election.A.b",
-                     "replication.A.b", "safety.A.b", "membership.A.b", "smoke.raftd", "store.A.b",
-                     "security.A.b", "compaction.A.b", "clients.A.b", "availability.A.b",
-                     "cli.demos", "plain.mine_run", "exercises.1-1-solution",
-                     "exercises.2-10-starter"):
-            self.assertTrue(self.table.runs(self.table.areas["default"], test), test)
-
-    def test_every_group_builds_every_unit_test_program(self) -> None:
-        fixed = [area for area in self.table.in_preset("release") if area.ci]
-        built = {program for area in fixed for program in area.programs}
-        rotated = {program for area in self.table.in_preset("release") for program in area.programs
-                   if program.endswith("-tests")} - built
-        self.assertEqual(rotated, {"member-bugs-tests"})  # a search of 500 seeds for each bug
-
-    def test_every_group_runs_the_solutions_and_the_plain_program(self) -> None:
-        tests = [f"plain.checkpoints_{chapter}" for chapter in range(2, 6)]
-        tests += ["exercises.2-11-solution", "exercises.10-10-solution"]
-        for group in range(1, rotation.last_group(self.table) + 1):
-            areas = [area for area in self.table.in_preset("release")
-                     if area.name in self.in_group(group)]
-            for test in (*tests, "plain.simulated", "plain.simulated_service"):
-                self.assertTrue(any(self.table.runs(area, test) for area in areas), (group, test))
-
     def test_asan_selects_both_the_libraries_and_raftd(self) -> None:
         self.assertLessEqual({"sanitizers", "protocol-asan", "other-asan", "service-asan"},
                              {area.name for area in self.table.select(["asan"])})
@@ -173,10 +104,6 @@ class RealTable(unittest.TestCase):
             self.assertLessEqual(set(area.needs), installed, name)
             # The default area builds this library for raftd.
             self.assertLessEqual(set(area.targets), {"raft-protocol"}, name)
-
-    def test_the_area_for_pages_is_a_part_of_the_default_area(self) -> None:
-        pages, default = self.table.areas["pages"], self.table.areas["default"]
-        self.assertLessEqual({*pages.tests, *pages.documents}, {*default.tests, *default.documents})
 
     def test_every_area_checks_something_or_includes_others(self) -> None:
         for area in self.table.areas.values():

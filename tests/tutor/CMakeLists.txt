@@ -1,3 +1,2 @@
 # What the page keeps and how it writes a sheet; the judge's tests are C++ (tests/CMakeLists.txt).
-include(${PROJECT_SOURCE_DIR}/tests/runner/optional_tests.cmake)
 add_node_test("" tutor.page ${CMAKE_CURRENT_SOURCE_DIR}/page.test.mjs)
