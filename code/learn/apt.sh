@@ -2,7 +2,7 @@
 # Installs and unpacks Debian packages. An ENTRY is as in packages.sh.
 
 not_offered=$LOG_DIR/packages-not-offered # saved, so that the next run does not ask apt again
-package_list_updated=''
+package_list_updated='' # fully or partly
 sudo_denied=''
 
 APT_CANNOT_HELP=3 # a return code
@@ -59,7 +59,7 @@ has_distribution_list() { [[ -n $(apt-cache madison dpkg 2>/dev/null) ]]; }
 # if there is no network at all.
 update_package_list() {
   [[ -z $package_list_updated ]] || return 0
-  local log=$LOG_DIR/apt-update.log
+  local log=$LOG_DIR/apt-update.log extent=fully
   if ! phase "updating the package list" apt-update retry_while_locked as_root apt-get update ||
     grep -q '^W: Failed to fetch' "$log"; then
     if ! has_distribution_list; then
@@ -70,8 +70,9 @@ update_package_list() {
     say "apt-get could not update every repository. Continuing with the lists that it has." \
       "$(sed -n 's/^[EW]: /  /p' "$log" | head -n 3 | strip_control_characters)" \
       "  Full log: $(user_path "$log")"
+    extent=partly
   fi
-  package_list_updated=yes
+  package_list_updated=$extent
 }
 
 candidate_versions() { # candidate_versions PACKAGE...: prints "PACKAGE VERSION" for those on offer
@@ -96,7 +97,8 @@ choose_offered() {
     esac
     if [[ -z $version && $entry == *\? ]]; then
       say "  ($name is optional and not available here; continuing without it)"
-      echo "$entry" >>"$not_offered"
+      # The repository that has it may only be down.
+      [[ $package_list_updated == partly ]] || echo "$entry" >>"$not_offered"
     elif [[ -z $version ]]; then
       APT_OBSTACLE="apt-get has no package $name on this system."
       return 1

@@ -428,6 +428,16 @@ class SmallHouse(unittest.TestCase):
         self.assertIn("'vendor' has no Release file.", done.stdout)
         self.assertTrue((self.root / "installed").exists())
 
+    def test_apt_installs_an_optional_package_when_its_repository_is_back(self):
+        self.uninstall("wasi-libc")
+        (self.root / "not-in-this-release").write_text("wasi-libc\n", encoding="utf-8")
+        (self.root / "offline").touch()
+        self.assertIn("wasi-libc is optional and not available", self.learn("book").stdout)
+        (self.root / "not-in-this-release").unlink()
+        (self.root / "offline").unlink()
+        self.learn("book")
+        self.assertIn("--no-install-recommends wasi-libc\n", self.calls())
+
     def test_apt_without_a_package_list_does_not_rule_out_optional_packages(self):
         self.uninstall("ccache")
         self.script(self.root / "tools/apt-get", "echo 'W: Failed to fetch InRelease' >&2")
