@@ -22,6 +22,7 @@ HERE = Path(__file__).resolve().parent
 ALL_KEYS = {"key": "AA==", "range_end": "AA=="}
 CLIENT_OFFSET, HTTP_OFFSET = 20, 40  # from a member's peer port, which is stored in its log
 DEADLINE = 120  # seconds
+NO_RESULT = (4, 14)  # gRPC's DEADLINE_EXCEEDED and UNAVAILABLE
 ONE, THREE, RESTORED = {"a": 44901}, {"a": 44911, "b": 44912, "d": 44914}, {"r": 44905}
 raftd = Path()
 
@@ -44,7 +45,7 @@ def cluster(peers: dict[str, int]) -> str:
     return ",".join(f"{name}={url(port)}" for name, port in peers.items())
 
 
-def request(peer: int, path: str, body: dict[str, Any], token: str = "") -> Any:
+def request_once(peer: int, path: str, body: dict[str, Any], token: str = "") -> Any:
     connection = http.client.HTTPConnection("127.0.0.1", peer + HTTP_OFFSET, timeout=DEADLINE)
     try:
         connection.request("POST", "/v3/" + path, json.dumps(body),
@@ -52,6 +53,17 @@ def request(peer: int, path: str, body: dict[str, Any], token: str = "") -> Any:
         return json.loads(connection.getresponse().read())
     finally:
         connection.close()
+
+
+def request(peer: int, path: str, body: dict[str, Any], token: str = "") -> Any:
+    """Retries while the cluster is stalled, as on a busy machine. A result is never retried."""
+    deadline = time.monotonic() + DEADLINE
+    while (response := request_once(peer, path, body, token)).get("code") in NO_RESULT:
+        if time.monotonic() > deadline:
+            raise AssertionError(f"{path} got no result in {DEADLINE} s: {response}")
+        time.sleep(0.1)
+    print(f"{peer} {path}: {str(response)[:300]}")
+    return response
 
 
 def log_in(peer: int, user: str) -> str:
@@ -72,6 +84,11 @@ class Format2(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
         self.processes: list[subprocess.Popen[bytes]] = []
+
+    def tearDown(self) -> None:
+        for log in sorted(self.folder.glob("*.log")):
+            lines = log.read_text(encoding="utf-8", errors="replace").splitlines()
+            print(f"The end of {log.name}:", *lines[-15:], sep="\n  ")
 
     def start(self, peers: dict[str, int]) -> None:
         processes = {}
@@ -114,11 +131,12 @@ class Format2(unittest.TestCase):
         self.assertIn("compacted", compacted["error"])
 
     def check_permissions(self, peer: int) -> None:
-        self.assertIn("error", request(peer, "kv/range", ALL_KEYS))
+        self.assertIn("user name is empty", request(peer, "kv/range", ALL_KEYS)["error"])
         for user, other in (("early", "late"), ("late", "early")):
             token = log_in(peer, user)
             self.assertIn("kvs", request(peer, "kv/range", {"key": b64(user + "/twice")}, token))
-            self.assertIn("error", request(peer, "kv/range", {"key": b64(other + "/twice")}, token))
+            denied = request(peer, "kv/range", {"key": b64(other + "/twice")}, token)
+            self.assertIn("permission denied", denied["error"])
 
     def check_cluster(self, peers: dict[str, int], expected_file: str) -> None:
         expected = json.loads((self.data / expected_file).read_text(encoding="utf-8"))
@@ -195,4 +213,4 @@ if __name__ == "__main__":
     if len(sys.argv) < 2:
         sys.exit("usage: formats.py RAFTD")
     raftd = Path(sys.argv.pop(1)).resolve()
-    unittest.main(verbosity=2)
+    unittest.main(verbosity=2, buffer=True)  # only a failure shows the responses and logs
