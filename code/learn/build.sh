@@ -36,7 +36,7 @@ is_reusable() { # is_reusable DIRECTORY: not if the checkout has moved, or after
 # often older than our objects.
 forget_build() { # forget_build DIRECTORY
   rm -rf "${1:?}"/{CMakeCache.txt,CMakeFiles,build.ninja,.ninja_log,.ninja_deps} \
-    "${1:?}"/{wasm,wasm-published,plain-raft} "${1:?}"/book/*doctrees
+    "${1:?}"/{wasm,wasm-published,plain-raft*} "${1:?}"/book/*doctrees
 }
 
 installed_since() { # installed_since FILE: whether a package may be newer than the file

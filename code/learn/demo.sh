@@ -2,17 +2,19 @@
 # ./learn without arguments, ./learn demo and ./learn database.
 
 replay_page='' # where do_demo saves its trace
+is_tour=''
 
 may_build() { [[ -w build || ! -e build ]]; }
 
 run_tour() {
-  run_plain_raft
+  run_plain_raft 5
   ! may_build || prefer_environment_for "${BOOK_PACKAGES[@]}" "${PLAYGROUND_PACKAGES[@]}"
   say "Next is a larger cluster in the simulator, and then the book is built."
   [[ -e build/book/html/index.html ]] ||
     say "That takes several minutes. Meanwhile, you can read chapter 1 in any Markdown" \
       "viewer: $(user_path chapters/01-background/chapter.md)"
   say ""
+  is_tour=yes
   do_demo --no-wait
   say ""
   if ! try_require_packages "${BOOK_PACKAGES[@]}"; then
@@ -30,15 +32,23 @@ run_tour() {
 }
 
 # It needs only g++, so it runs before the other packages are installed.
-run_plain_raft() {
-  local sources=code/plain/membership program=build/plain-raft
-  ! may_build || compile_plain_raft $sources $program
+run_plain_raft() { # run_plain_raft CHAPTER: from 2 to 5
+  local sources program=build/plain-raft chapters="chapters 2 to $1"
+  sources=code/plain/$(sed -n "s/^$1 //p" code/chapter_versions.txt)
+  (($1 == 5)) || program+=-$1
+  (($1 > 2)) || chapters="chapter 2"
+  ! may_build || compile_plain_raft "$sources" "$program"
   [[ -x $program ]] || return 0 # build/ is read-only, and its owner has not compiled it
-  say "" "This is the Raft that you'll build in chapters 2 to 5 ($sources)." \
-    "Three servers, S1 to S3, elect a leader, which puts clients' commands in a log." \
-    "Every server applies the log's entries in order. Ada books theater seat 7A, and" \
-    "when Bob tries after a crash, it is still taken. Times are simulated." ""
-  $program
+  say "" "This is the Raft that you'll build in $chapters ($sources)."
+  if (($1 == 2)); then
+    say "Five servers, S1 to S5, elect a leader for a numbered term. Each time the leader" \
+      "crashes, the others elect a new one. Times are simulated." ""
+  else
+    say "Three servers, S1 to S3, elect a leader, which puts clients' commands in a log." \
+      "Every server applies the log's entries in order. Ada books theater seat 7A, and" \
+      "when Bob tries after a crash, it is still taken. Times are simulated." ""
+  fi
+  "$program"
   say ""
 }
 
@@ -55,6 +65,19 @@ compile_plain_raft() { # compile_plain_raft SOURCE_DIRECTORY PROGRAM
   unlock_checkout
 }
 
+preview_demo() { # preview_demo N: something to see or read while the demo is built
+  local pattern=${1#all} demos folder
+  demos=(chapters/*"$pattern"*/demo.cpp)
+  folder=${demos[0]%/*}
+  if [[ $folder =~ /0([2-5])- ]]; then
+    local chapter=${BASH_REMATCH[1]}
+    say "This demo has to be built first, so here is chapter $chapter's own program."
+    run_plain_raft "$chapter"
+  fi
+  say "While the demo is built, you can read this chapter in any Markdown viewer:" \
+    "  $(user_path "$folder/chapter.md")" ""
+}
+
 do_demo() { # do_demo [N] [OPTION...]: saves the replays in build/, unless the options name a file
   local number=6
   take_mine_option demo "$@"
@@ -66,7 +89,12 @@ do_demo() { # do_demo [N] [OPTION...]: saves the replays in build/, unless the o
   [[ -z $MINE_OPTION || ! $number =~ ^(1|1[1-4]|all)$ ]] ||
     usage_error "./learn demo $number: --mine works with one of demos 2 to 10." \
       "Choose one of those, or leave out --mine."
-  build_program "$(program_for demo "$number")"
+  local program
+  program=$(program_for demo "$number")
+  if [[ -z $is_tour$MINE_OPTION ]] && may_build && takes_long_to_build "$program"; then
+    preview_demo "$number"
+  fi
+  build_program "$program"
   replay_page=build/demo-$number.html
   has esbuild || replay_page=build/demo-$number.svg
   replay_page=$(user_path "$replay_page")

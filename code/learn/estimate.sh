@@ -1,6 +1,8 @@
 # shellcheck shell=bash
 # Tells the user roughly how long a build will take, from the steps that Ninja has left to do.
 
+short_wait=8 # seconds
+
 pending_steps() { # pending_steps TARGET...
   # Under its own name, a dry run of build.ninja stops at the step that might regenerate it.
   ln -sf build.ninja build/dry-run.ninja
@@ -20,10 +22,18 @@ estimated_seconds() { # estimated_seconds TARGET...: on the wall clock
   ' code/learn/build_costs.txt -
 }
 
+takes_long_to_build() { # takes_long_to_build TARGET
+  local seconds=$short_wait
+  lock_checkout
+  if [[ -f build/build.ninja ]] && is_reusable build; then seconds=$(estimated_seconds "$1"); fi
+  unlock_checkout
+  ((seconds >= short_wait))
+}
+
 announce_wait() { # announce_wait TARGET...: prints nothing if the build is short
   local seconds duration
   seconds=$(estimated_seconds "$@")
-  if ((seconds < 8)); then
+  if ((seconds < short_wait)); then
     return 0
   elif ((seconds < 50)); then
     duration="$(((seconds + 5) / 10))0 seconds"

@@ -16,7 +16,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 STANDARD_COMMANDS = """awk bash cat cksum cp cut dirname env fold getconf grep head ln mkdir perl
-    readlink rm rmdir sed sh sleep tail touch tr true""".split()
+    nice readlink rm rmdir sed sh sleep tail touch tr true""".split()
 
 ENVIRONMENT_YML = """\
 channels:
@@ -93,6 +93,7 @@ class Checkout(unittest.TestCase):
         for folder in ("code/learn", "tests/runner"):
             shutil.copytree(ROOT / folder, self.root / folder)
         shutil.copy(ROOT / "learn", self.root)
+        shutil.copy(ROOT / "code/chapter_versions.txt", self.root / "code")
         self.write("environment.yml", ENVIRONMENT_YML)
         self.write("tests/runner/tiers.toml", AREAS)
         self.write("chapters/06-cluster/demo.cpp")

@@ -89,6 +89,7 @@ class SmallHouse(unittest.TestCase):
         self.root = Path(folder.name).resolve()
         shutil.copy(LEARN, self.root / "learn")
         shutil.copytree(LEARN.parent / "code/learn", self.root / "code/learn")
+        shutil.copy(LEARN.parent / "code/chapter_versions.txt", self.root / "code")
         shutil.copytree(LEARN.parent / "tests/runner", self.root / "tests/runner")
         (self.root / "tests/runner/tiers.toml").write_text(AREAS, encoding="utf-8")
         for chapter in ("02-election", "06-cluster", "11-store"):
@@ -573,6 +574,16 @@ class SmallHouse(unittest.TestCase):
             "ran plain-raft"])
         self.assertRegex(steps[4], "^apt-get install .* libfmt-dev")
         self.assertIn("ran raft-demo", steps)
+
+    def test_while_waiting_for_a_demo_its_chapters_program_runs(self):
+        self.assertRegex(self.learn("demo", "2").stdout,
+                         "(?s)chapter 2's own program.*plain-raft-2.*02-election/chapter.md"
+                         ".*building the simulator.*raft-demo demo 2")
+        self.assertIn("code/plain/election/main.cpp", self.calls())
+        self.assertNotIn("chapter", self.learn("demo", "2").stdout)
+        (self.root / "pending-steps").write_text("raft-stage.dir/Unity\n", encoding="utf-8")
+        self.assertIn("plain-raft-2", self.learn("demo", "election").stdout)
+        self.assertRegex(self.learn("demo", "11").stdout, "^While.*\n  chapters/11-store/chapter")
 
     def test_the_plain_raft_is_introduced_and_compiles_with_the_real_compiler(self):
         (self.root / "tools/g++").unlink()
