@@ -30,6 +30,9 @@ add_custom_command(
   COMMENT "Reading the plain program's comments"
   VERBATIM)
 
+# A target of its own, so that Doxygen does not wait for raft-record.
+add_custom_target(book-doxygen DEPENDS ${BOOK}/doxygen/xml/index.xml ${BOOK}/plain/done)
+
 # The pages only refer to the playground and the editor, so Sphinx need not wait for WebAssembly.
 set(LIVE_OPTIONS -D playground=$<TARGET_EXISTS:playground>
   -D own_raft_editor=$<TARGET_EXISTS:own-raft-editor>)
@@ -70,11 +73,10 @@ endfunction()
 add_custom_target(book-text
   COMMAND ${CMAKE_COMMAND} -E env RAFT_BUILD=${CMAKE_BINARY_DIR}
           sh docs/run-sphinx.sh ${SPHINX} ${BOOK}/doctrees -b html ${LIVE_OPTIONS} . ${BOOK}/html
-  DEPENDS ${BOOK}/doxygen/xml/index.xml ${BOOK}/plain/done
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   COMMENT "Making the book"
   VERBATIM)
-add_dependencies(book-text raft-record) # the scenarios in it are run while it is made
+add_dependencies(book-text book-doxygen raft-record) # the scenarios in it are run while it is made
 # A reader builds `book-text` and then `book-live`. `book` does both, and checks the links.
 foreach(target book book-live)
   add_custom_target(${target})
@@ -130,11 +132,10 @@ if(TARGET playground-published)
     COMMAND ${CMAKE_COMMAND} -E env --unset=RAFT_BOOK_ADDRESS RAFT_BUILD=${CMAKE_BINARY_DIR}
             sh docs/run-sphinx.sh ${SPHINX} ${BOOK}/site-doctrees -b html
             ${LIVE_OPTIONS} . ${BOOK}/site-html
-    DEPENDS ${BOOK}/doxygen/xml/index.xml ${BOOK}/plain/done
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
     COMMENT "Making the site's HTML"
     VERBATIM)
-  add_dependencies(book-site-html raft-record)
+  add_dependencies(book-site-html book-doxygen raft-record)
   complete_html(book-site-html ${BOOK}/site-html playground-published
     ${CMAKE_BINARY_DIR}/site-playground)
   check_links(book-site-html ${BOOK}/site-html)

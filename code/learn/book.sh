@@ -1,6 +1,8 @@
 # shellcheck shell=bash
 # ./learn book, play, site and refresh.
 
+webassembly_job='' # its process ID
+
 # Debian has packages of the own-Raft editor's libraries and of Lunr, but conda-forge does not. If
 # npm fails, the book is built without the editor, and with Sphinx's simpler search.
 set_up_editor() {
@@ -41,11 +43,47 @@ build_book() {
   local entries=("${PLAYGROUND_PACKAGES[@]}" "${EDITOR_PACKAGES[@]}" "${SEARCH_PACKAGES[@]}")
   require_packages "${entries[@]/%/?}"
   set_up_editor
-  build_targets "building the book" book book-text
+  lock_checkout
+  configure release build
+  WAITING_FOR="Building the book" announce_wait book-text
+  prepare_book
+  compile_webassembly_in_background
+  if ! try_phase "building the book" book cmake_build book-text; then
+    stop_jobs
+    exit "$FAILURE_CODE"
+  fi
   show_book "$@"
   [[ -e build/book/html/_static/playground ]] || say "" \
     "You can start reading. Reload the page when the live figures are built." ""
-  build_targets "building the live figures" book-live book-live
+  [[ -n $webassembly_job ]] || announce_wait book-live
+  required_phase "building the live figures" book-live finish_live_figures
+  unlock_checkout
+}
+
+prepare_book() { # builds all that Sphinx needs, so that only WebAssembly is compiled beside it
+  local targets=(raft-record book-doxygen)
+  ! has_target configure-wasm || targets+=(configure-wasm)
+  # The recorder has five large units. Any further compilers would be idle.
+  [[ -z $IS_TOUR ]] || ((CMAKE_BUILD_PARALLEL_LEVEL <= 5)) || targets+=(raft-run)
+  required_phase "building the book's tools" book-tools cmake_build "${targets[@]}"
+}
+
+# Sphinx uses one core, and the low priority leaves that one to it. After an error here, the target
+# book-live repeats the failed step and reports it.
+compile_webassembly_in_background() {
+  local modules=(raft)
+  ((CMAKE_BUILD_PARALLEL_LEVEL > 1)) && has_target configure-wasm || return 0
+  ! has_target own-raft-editor || modules+=(grader)
+  set -m # as in `phase`
+  nice -n 15 cmake --build build/wasm --target "${modules[@]}" \
+    >"$LOG_DIR/wasm.log" 2>&1 </dev/null &
+  set +m
+  webassembly_job=$!
+}
+
+finish_live_figures() { # a phase is a subshell, which cannot `wait` for this shell's jobs
+  while [[ -n $webassembly_job ]] && kill -0 "$webassembly_job" 2>/dev/null; do sleep 0.1; done
+  cmake_build book-live
 }
 
 show_book() { # show_book [--open | --serve]

@@ -9,7 +9,8 @@ open_page() { # open_page FILE: fails if this machine has no browser or no scree
   ! is_macos || opener=open
   if has $opener && [[ $opener == open || -n ${DISPLAY:-}${WAYLAND_DISPLAY:-} ]]; then
     # The browser must not keep its cache in build/, as the private environment's tools do.
-    env ${USER_CACHE_HOME:+"XDG_CACHE_HOME=$USER_CACHE_HOME"} $opener "$1" >/dev/null 2>&1 &
+    env ${USER_CACHE_HOME:+"XDG_CACHE_HOME=$USER_CACHE_HOME"} $opener "$1" \
+      >/dev/null 2>&1 9<&- & # nor may it keep the checkout's lock
     return 0
   fi
   say "No browser was found. Open that file on a machine that has one."

@@ -48,11 +48,16 @@ installed_since() { # installed_since FILE: whether a package may be newer than 
   return 1
 }
 
+has_target() { ninja -C build -t query "$1" >/dev/null 2>&1; }
+
+# Only as the last command of a phase, which stops CMake by its process ID on Ctrl-C.
+cmake_build() { exec cmake --build --preset release --target "$@"; }
+
 build_targets() { # build_targets TITLE LOG TARGET...: with the preset `release`
   lock_checkout
   configure release build
   announce_wait "${@:3}"
-  required_phase "$1" "$2" cmake --build --preset release --target "${@:3}"
+  required_phase "$1" "$2" cmake_build "${@:3}"
   unlock_checkout
 }
 

@@ -2,7 +2,7 @@
 # ./learn without arguments, ./learn demo and ./learn database.
 
 replay_page='' # where do_demo saves its trace
-is_tour=''
+IS_TOUR=''     # set if ./learn has no arguments
 
 may_build() { [[ -w build || ! -e build ]]; }
 
@@ -14,7 +14,7 @@ run_tour() {
     say "That takes several minutes. Meanwhile, you can read chapter 1 in any Markdown" \
       "viewer: $(user_path chapters/01-background/chapter.md)"
   say ""
-  is_tour=yes
+  IS_TOUR=yes
   do_demo --no-wait
   say ""
   if ! try_require_packages "${BOOK_PACKAGES[@]}"; then
@@ -91,7 +91,7 @@ do_demo() { # do_demo [N] [OPTION...]: saves the replays in build/, unless the o
       "Choose one of those, or leave out --mine."
   local program
   program=$(program_for demo "$number")
-  if [[ -z $is_tour$MINE_OPTION ]] && may_build && takes_long_to_build "$program"; then
+  if [[ -z $IS_TOUR$MINE_OPTION ]] && may_build && takes_long_to_build "$program"; then
     preview_demo "$number"
   fi
   build_program "$program"

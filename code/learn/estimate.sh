@@ -42,7 +42,7 @@ announce_wait() { # announce_wait TARGET...: prints nothing if the build is shor
   else
     duration="$(((seconds + 30) / 60)) minutes"
   fi
-  say "The next step takes about $duration, and its result is reused."
+  say "${WAITING_FOR:-The next step} takes about $duration, and its result is reused."
   # shellcheck disable=SC2034 # phases.sh reads it
   QUIET_IF_QUICK=''
 }

@@ -78,8 +78,7 @@ show_progress() { # show_progress TITLE DOTS LOG: redraws a phase's line until i
   done
 }
 
-stop_jobs_and_exit() { # stop_jobs_and_exit EXIT_CODE
-  trap '' INT TERM HUP
+stop_jobs() {
   local job tries=100
   for job in $(jobs -p); do
     kill -KILL "$job" || true # cmake can hang in its own signal handler
@@ -87,6 +86,11 @@ stop_jobs_and_exit() { # stop_jobs_and_exit EXIT_CODE
     while kill -0 -- "-$job" && ((tries-- > 0)); do sleep 0.05; done
     kill -KILL -- "-$job" || true
   done 2>/dev/null
+}
+
+stop_jobs_and_exit() { # stop_jobs_and_exit EXIT_CODE
+  trap '' INT TERM HUP
+  stop_jobs
   [[ -z $PARTIAL_FILE ]] || rm -f "$PARTIAL_FILE"
   if [[ -n $PLAIN ]]; then printf '\r\e[K' >&3; else say ""; fi # ends the phase's line
   say "Interrupted. Run the same command again to resume." 3>&2

@@ -33,16 +33,18 @@ endif()
 
 # The module is compiled by a project of its own: one CMake project compiles for one machine.
 cmake_host_system_information(RESULT PROCESSORS QUERY NUMBER_OF_LOGICAL_CORES)
+set(CONFIGURE_MODULE ${CMAKE_COMMAND} -G ${CMAKE_GENERATOR} -S ${CMAKE_CURRENT_SOURCE_DIR}/module
+  -DCMAKE_TOOLCHAIN_FILE=${WASM_TOOLCHAIN} ${WASM_OPTIONS} -DCMAKE_BUILD_TYPE=)
+# ./learn limits the number of compilers with this variable.
+set(BUILD_MODULE sh -c "exec \"$@\" --parallel \"\${CMAKE_BUILD_PARALLEL_LEVEL:-${PROCESSORS}}\"" sh
+  ${CMAKE_COMMAND} --build)
 file(GLOB_RECURSE MODULE_SOURCES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/code/*.h
   ${PROJECT_SOURCE_DIR}/code/*.cpp)
 function(wasm_module directory publish) # makes DIRECTORY/raft.wasm
   add_custom_command(
     OUTPUT ${directory}/raft.wasm
-    COMMAND ${CMAKE_COMMAND} -G ${CMAKE_GENERATOR} -S ${CMAKE_CURRENT_SOURCE_DIR}/module
-      -B ${directory}
-      -DCMAKE_TOOLCHAIN_FILE=${WASM_TOOLCHAIN} ${WASM_OPTIONS} -DCMAKE_BUILD_TYPE=
-      -DRAFT_PUBLISH=${publish}
-    COMMAND ${CMAKE_COMMAND} --build ${directory} --parallel ${PROCESSORS} --target raft
+    COMMAND ${CONFIGURE_MODULE} -B ${directory} -DRAFT_PUBLISH=${publish}
+    COMMAND ${BUILD_MODULE} ${directory} --target raft
     COMMAND ${CMAKE_COMMAND} -E touch ${directory}/raft.wasm
     DEPENDS ${MODULE_SOURCES} module/CMakeLists.txt ${WASM_TOOLCHAIN}
     COMMENT "Compiling the simulator to WebAssembly"
@@ -50,6 +52,10 @@ function(wasm_module directory publish) # makes DIRECTORY/raft.wasm
 endfunction()
 wasm_module(${CMAKE_BINARY_DIR}/wasm OFF)
 wasm_module(${CMAKE_BINARY_DIR}/wasm-published ON)
+# ./learn builds in that directory while Sphinx runs (code/learn/book.sh).
+add_custom_target(configure-wasm
+  COMMAND ${CONFIGURE_MODULE} -B ${CMAKE_BINARY_DIR}/wasm -DRAFT_PUBLISH=OFF
+  VERBATIM)
 
 file(GLOB SCRIPTS CONFIGURE_DEPENDS *.js *.css ../drawing/*.js ../drawing/*.css ../player/*.js
   ../step_panel/*)
@@ -117,7 +123,7 @@ set(OWN_RAFT ${PROJECT_SOURCE_DIR}/exercises/own-raft)
 file(GLOB GRADER_SOURCES CONFIGURE_DEPENDS ${OWN_RAFT}/battery/* ${OWN_RAFT}/browser/*.cpp)
 add_custom_command(
   OUTPUT ${CMAKE_BINARY_DIR}/wasm/grader.wasm
-  COMMAND ${CMAKE_COMMAND} --build ${CMAKE_BINARY_DIR}/wasm --parallel ${PROCESSORS} --target grader
+  COMMAND ${BUILD_MODULE} ${CMAKE_BINARY_DIR}/wasm --target grader
   COMMAND ${CMAKE_COMMAND} -E touch ${CMAKE_BINARY_DIR}/wasm/grader.wasm
   DEPENDS ${CMAKE_BINARY_DIR}/wasm/raft.wasm ${GRADER_SOURCES}
   COMMENT "Compiling the own-Raft grader to WebAssembly"

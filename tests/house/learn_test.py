@@ -487,6 +487,43 @@ class SmallHouse(unittest.TestCase):
         self.assertEqual(re.findall("--target (book.*)", self.calls()),
                          ["book-text", "book-live"] * 2)
 
+    def fake_book(self, sphinx, webassembly):
+        """Gives the two steps that overlap these scripts. Opening `pipe` waits for the other."""
+        self.enterContext(mock.patch.dict(os.environ, CMAKE_BUILD_PARALLEL_LEVEL="2"))
+        os.mkfifo(self.root / "pipe")
+        self.script(self.root / "tools/cmake", f"""
+            case "$*" in *book-text) {sphinx} ;; *build/wasm*) {webassembly} ;; esac
+            echo "finished $*" >>calls
+            {TOOLS['cmake']}""")
+
+    def test_while_waiting_for_sphinx_only_webassembly_is_compiled(self):
+        self.fake_book("timeout 60 cat pipe || exit",
+                       ": >pipe; until grep -q book-text calls; do sleep 0.1; done; sleep 0.5")
+        self.assertEqual(self.learn().returncode, 0)
+        self.assertEqual(re.findall("--target (.*)", self.calls()), [
+            "raft-demo", "raft-record book-doxygen configure-wasm", "book-text", "raft grader",
+            "book-live", "raft-run"])
+
+    def test_nothing_overlaps_with_one_compiler_or_without_the_playground(self):
+        with mock.patch.dict(os.environ, CMAKE_BUILD_PARALLEL_LEVEL="1"):
+            self.assertEqual(self.learn("book").returncode, 0)
+        self.script(self.root / "tools/ninja", "exit 1")
+        self.assertEqual(self.learn("book").returncode, 0)
+        self.assertNotIn("build/wasm", self.calls())
+
+    def test_an_error_in_the_book_stops_the_background_build(self):
+        self.fake_book("cat pipe; echo 'error: no title'; exit 1", ": >pipe; sleep 60")
+        learn = self.started("book", stdout=subprocess.DEVNULL, stderr=subprocess.PIPE)
+        self.assertRegex(learn.communicate(timeout=60)[1], rb"no title\s+Full log: \S+book.log\n$")
+        self.assertEqual((learn.returncode, self.left_of(learn)), (1, []))
+
+    def test_ctrl_c_stops_the_background_build(self):
+        self.fake_book("cat pipe; touch both; sleep 60", ": >pipe; sleep 60")
+        learn = self.started("book", stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        self.wait_until((self.root / "both").exists)
+        os.killpg(learn.pid, signal.SIGINT)
+        self.assertEqual((learn.wait(timeout=60), self.left_of(learn)), (130, []))
+
     def test_the_first_run_does_not_build_the_raft_program(self):
         self.assertEqual(self.learn().returncode, 0)
         self.assertNotIn("raft-program", self.calls())
