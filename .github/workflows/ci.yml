@@ -65,6 +65,7 @@ jobs:
       - run: .ci/run ${GROUP:+"$GROUP"}
         env:
           GROUP: ${{ matrix.group }}
+          RAFT_CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
       - if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:

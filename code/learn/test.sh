@@ -22,7 +22,7 @@ do_test() { # do_test [--all | AREA... | changed [COMMIT]]: a failed area does n
   need_list=$(test_runner needs "$@")
   read -ra needs <<<"$need_list"
   set_up_for_tests "${needs[@]}"
-  local unmet_needs=() need
+  local unmet_needs=() need tested=${RAFT_TESTED_AREAS:-}
   for need in "${needs[@]}"; do [[ -z $(missing_for_need "$need") ]] || unmet_needs+=("$need"); done
   read_lines steps < <(test_runner plan "$@")
   for step in "${steps[@]}"; do
@@ -31,7 +31,9 @@ do_test() { # do_test [--all | AREA... | changed [COMMIT]]: a failed area does n
     if [[ -n $missing ]]; then
       test_runner skip "$name" "not installed: ${missing//$'\n'/, }"
     elif [[ $area != "$broken_area" ]]; then
-      run_test_step "$name" "$preset" "$kind" "$title" || broken_area=$area
+      RAFT_TESTED_AREAS=$tested run_test_step "$name" "$preset" "$kind" "$title" ||
+        broken_area=$area
+      [[ $name != test-* ]] || tested+=" $area"
     fi
   done
   local report color=$GREEN status=0

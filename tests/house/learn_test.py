@@ -742,6 +742,8 @@ class SmallHouse(unittest.TestCase):
 
     def test_the_commit_chooses_the_group_that_ci_runs(self):
         shutil.copytree(LEARN.parent / ".ci", self.root / ".ci")
+        (self.root / "tests/runner/changes.toml").write_text(
+            '[[row]]\npaths = ["*"]\nareas = []\nalone = true', encoding="utf-8")
         for commit, total in (("a0", "2 passed, 0 failed"), ("a1", "2 passed, 1 failed")):
             self.script(self.root / "tools/git", f"echo {commit}")
             self.assertIn(total, self.learn(typed=".ci/run").stdout.splitlines()[-1])

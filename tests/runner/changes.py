@@ -1,5 +1,6 @@
 """`./learn test changed`: which files differ from a commit, and their areas in changes.toml."""
 
+import contextlib
 import subprocess
 import tomllib
 from collections.abc import Sequence
@@ -10,6 +11,7 @@ from pathlib import Path
 from tiers import DEFAULT, Table, UsageError
 
 FILES_SHOWN = 3
+RECENT_COMMITS = 20
 NAME_AREAS = "Name the areas instead, as in ./learn test default lint"
 
 
@@ -65,6 +67,17 @@ def changed_files(commit: str | None) -> list[str]:
     names = git("diff", "--name-only", "--no-renames", "--relative", "-z", base.strip(), "--")
     names += git("ls-files", "--others", "--exclude-standard", "-z")
     return sorted(set(names.split("\0")) - {""})
+
+
+def files_for_ci(base: str) -> list[str]:
+    """The changes since `base`, or else since the upstream branch, or else in the last commits."""
+    recent = git("rev-list", "--first-parent", f"--max-count={RECENT_COMMITS + 1}", "HEAD").split()
+    for candidate in (base, "@{upstream}"):
+        with contextlib.suppress(UsageError):  # this clone does not have it
+            fork = git("merge-base", "--end-of-options", "HEAD", candidate).strip()
+            if fork != recent[0]:
+                return changed_files(fork)
+    return changed_files(recent[-1])
 
 
 def changed_pages(commit: str | None = None) -> list[str]:

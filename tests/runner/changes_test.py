@@ -11,6 +11,7 @@ from pathlib import Path
 from unittest import mock
 
 import changes
+import rotation
 from tiers import Table, UsageError
 
 HERE = Path(__file__).resolve().parent
@@ -94,6 +95,25 @@ class Clone(unittest.TestCase):
               "code/plain/election/raft.dox", "tests/chapters/edits.toml",
               "tests/house/plain_versions.txt")
         self.assertEqual(report().splitlines()[-1], areas)
+
+    def test_ci_chooses_a_group_that_the_change_needs_or_else_any(self) -> None:
+        write("tests/service/patroni_test.py")
+        commit()
+        self.assertEqual(rotation.group_of_change(TABLE, ROWS, ""), TABLE.areas["patroni"].rotation)
+        self.assertEqual(len(rotation.groups_for(TABLE, ROWS, ["README.md"])),
+                         rotation.last_group(TABLE))
+
+    def test_ci_takes_the_last_20_commits_if_it_has_nothing_to_compare_with(self) -> None:
+        self.assertEqual(changes.files_for_ci(""), [])
+        names = [f"{number:02}" for number in range(22)]
+        for name in names:
+            write(name)
+            commit()
+        self.assertEqual(changes.files_for_ci(""), names)
+        self.assertEqual(changes.files_for_ci("HEAD~2"), names[-2:])
+        for command in (["branch", "--force", "main"], ["checkout", "--detach"]):
+            git(*command)
+            self.assertEqual(changes.files_for_ci("0" * 40), names[-20:])
 
     def test_each_mistake_has_a_remedy(self) -> None:
         for word in ("absent", "--all", "", "edited", "HEAD:edited"):

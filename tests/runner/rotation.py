@@ -1,7 +1,9 @@
 """Which areas CI runs for a commit. See `ci` and `rotation` in tiers.toml."""
 
 import subprocess
+from collections.abc import Sequence
 
+import changes
 from tiers import Table, UsageError
 
 
@@ -9,9 +11,17 @@ def last_group(table: Table) -> int:
     return max(area.rotation for area in table.areas.values())
 
 
-def group_of_commit(table: Table, commit: str) -> int:
+def groups_for(table: Table, rows: Sequence[changes.Row], files: Sequence[str]) -> list[int]:
+    """The groups that these changed files need, or else all groups."""
+    needed = table.select([area for file in files for area in changes.areas_of(rows, file)])
+    return sorted({area.rotation for area in needed} - {0}) or [*range(1, last_group(table) + 1)]
+
+
+def group_of_change(table: Table, rows: Sequence[changes.Row], base: str) -> int:
     """Uses the hash, because a shallow clone cannot count the commits before it."""
-    return int(commit, 16) % max(last_group(table), 1) + 1
+    commit = int(current_commit(), 16)
+    groups = groups_for(table, rows, changes.files_for_ci(base))
+    return groups[commit % len(groups)]
 
 
 def current_commit() -> str:
@@ -23,9 +33,7 @@ def current_commit() -> str:
                          "Pass a group, as in .ci/run 1") from error
 
 
-def chosen_group(table: Table, argument: str | None) -> int:
-    if argument is None:
-        return group_of_commit(table, current_commit())
+def chosen_group(table: Table, argument: str) -> int:
     if argument not in map(str, range(1, last_group(table) + 1)):
         raise UsageError(f"The rotation has no group '{argument}'. Pass a number from 1 to "
                          f"{last_group(table)}, or nothing for the current commit's group.")

@@ -4,7 +4,7 @@
     run_tests.py areas                   list the areas with their descriptions
     run_tests.py changed [COMMIT]        print the changed files, then their areas as the last line
     run_tests.py changed-pages [COMMIT]  print the changed Markdown files that still exist
-    run_tests.py ci-group [GROUP]        print the rotation's group: this one, or the commit's
+    run_tests.py ci-group [GROUP]        print the rotation's group: this one, or the change's
     run_tests.py ci-areas GROUP          print the areas that CI then runs after the default one
     run_tests.py ci-background GROUP     print the areas that CI runs at the same time as those
     run_tests.py needs AREA...           print what must be installed for these areas
@@ -30,8 +30,11 @@ from steps import Step, steps_of
 from tiers import Table, UsageError
 
 TABLE = Path("tests/runner/tiers.toml")
+CHANGES = TABLE.with_name("changes.toml")
 # `learn` passes the path as seen from the user's directory. Tests must not inherit it.
 LOGS = Path(os.environ.pop("RAFT_LOGS", "build/logs"))
+# The areas that this run has already tested. A test that is also in one of them is not repeated.
+TESTED = set(os.environ.pop("RAFT_TESTED_AREAS", "").split())
 
 
 def results_file(step: Step) -> Path:
@@ -39,7 +42,7 @@ def results_file(step: Step) -> Path:
 
 
 def steps_for(table: Table, words: Sequence[str]) -> list[Step]:
-    return [step for area in table.select(words) for step in steps_of(area)]
+    return [step for area in table.select(words) for step in steps_of(area, TESTED)]
 
 
 def plan(steps: Sequence[Step]) -> None:
@@ -86,11 +89,14 @@ def main(arguments: Sequence[str]) -> bool:
         case ["areas"]:
             print(table.listing())
         case ["changed", *commit]:
-            print(changes.report(table, changes.load(TABLE.with_name("changes.toml")), commit))
+            print(changes.report(table, changes.load(CHANGES), commit))
         case ["changed-pages", *commit] if len(commit) < 2:
             print(*changes.changed_pages(*commit), sep="\n")
-        case ["ci-group", *group] if len(group) < 2:
-            print(rotation.chosen_group(table, group[0] if group else None))
+        case ["ci-group", number]:
+            print(rotation.chosen_group(table, number))
+        case ["ci-group"]:
+            base = os.environ.get("RAFT_CI_BASE", "")
+            print(rotation.group_of_change(table, changes.load(CHANGES), base))
         case ["ci-areas", number]:
             print(*rotation.ci_areas(table, rotation.chosen_group(table, number)))
         case ["ci-background", number]:

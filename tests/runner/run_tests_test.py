@@ -69,6 +69,12 @@ class SampleProject(unittest.TestCase):
         self.assertEqual((run.returncode, run.stdout.splitlines()[-1]),
                          (0, "4 passed, 0 failed, 0 skipped"), run.stdout)
 
+    def test_ci_runs_a_test_of_two_areas_once(self) -> None:
+        replace(self.table, "[slow]", "[slow]\nci = true")
+        replace(self.lists, "COMMAND true)", "COMMAND true)\nlabel_test(passes default slow)")
+        output = subprocess.check_output([self.root / ".ci/run", "1"], encoding="utf-8")
+        self.assertEqual(re.findall(r"Start +\d+: (.*)", output), ["passes", "slow.passes"])
+
     def test_every_skip_is_named_with_its_reason(self) -> None:
         report = self.run_area("skips")
         unnamed = "  skips.quiet_unittest: run this suite with -v to see the case and the reason"

@@ -24,7 +24,7 @@ class Step:
     run: Callable[[], list[Result]]
 
 
-def steps_of(area: Area) -> Iterator[Step]:
+def steps_of(area: Area, tested: set[str]) -> Iterator[Step]:
     if area.has_tests or area.targets:
         yield Step(f"build-{area.name}", area, "build", f"building ({area.name})",
                    partial(build, area))
@@ -33,7 +33,7 @@ def steps_of(area: Area) -> Iterator[Step]:
                    partial(make_document, area, document))
     if area.has_tests:
         yield Step(f"test-{area.name}", area, "test", f"testing ({area.name})",
-                   partial(run_tests, area))
+                   partial(run_tests, area, tested))
     if area.command:
         yield Step(f"run-{area.name}", area, "test", f"checking ({area.name})",
                    partial(run_command, area.name, area.command))
@@ -90,10 +90,11 @@ def make_document(area: Area, target: str) -> list[Result]:
     return cmake_build(target, area.preset, [target])
 
 
-def run_tests(area: Area) -> list[Result]:
+def run_tests(area: Area, tested: set[str]) -> list[Result]:
     tests = ctest.list_tests(area.preset)
     selected = {test.name for test in tests if area.name in test.labels}
     if not selected:
         return [Result(area.name, Outcome.FAILED, "This area has no test. Register one with "
                        f"AREAS {area.name}, or remove the area from tests/runner/tiers.toml.")]
-    return ctest.run(area.preset, tests, selected)
+    selected -= {test.name for test in tests if tested.intersection(test.labels)}
+    return ctest.run(area.preset, tests, selected) if selected else []
