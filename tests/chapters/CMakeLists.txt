@@ -17,6 +17,12 @@ chapter_test(variation proof.py 2 --only backoff-by-default)
 chapter_test(sample proof.py --sample 1 --seed 1 AREAS plain-short)
 find_program(CHAPTER_PROOF_COMPILER NAMES clang++ g++) # clang takes half the time
 foreach(chapter RANGE 2 13)
+  set(part 3)
+  if(chapter LESS_EQUAL 8)
+    set(part 1)
+  elseif(chapter LESS_EQUAL 11)
+    set(part 2)
+  endif()
   chapter_test(proof_${chapter} proof.py ${chapter} --compiler ${CHAPTER_PROOF_COMPILER}
-    AREAS chapter-proof)
+    AREAS chapter-proof-${part})
 endforeach()

@@ -84,8 +84,8 @@ class Clone(unittest.TestCase):
         self.assertIn("store/c.h\n  and 2 more\n    -> default lint plain-long", report())
         self.assertEqual(report().splitlines()[-1],
                          "Areas: default solutions coding exercises plain-short plain "
-                         "plain-processes plain-long chapter-proof mine compat saved-solutions "
-                         "lint")
+                         "plain-processes plain-long chapter-proof chapter-proof-1 "
+                         "chapter-proof-2 chapter-proof-3 mine compat saved-solutions lint")
 
     def test_the_files_that_follow_a_change_to_the_plain_raft_add_no_area(self) -> None:
         write("code/plain/election/raft.h")
