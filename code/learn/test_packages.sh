@@ -17,6 +17,7 @@ packages_for_need() { # packages_for_need NEED: prints entries as in packages.sh
     epubcheck) entries=(epubcheck:/usr/bin/epubcheck default-jre-headless:java) ;;
     go) entries=(golang-go:go) ;;
     java) entries=(default-jdk-headless:javac) ;;
+    awks) entries=('original-awk:original-awk?') ;; # the awk of macOS
     zsh) entries=(zsh:zsh) ;;
     package) entries=("${PACKAGING_PACKAGES[@]}") ;;
     publish) entries=("${PLAYGROUND_PACKAGES[@]}" "${SITE_PACKAGES[@]}") ;;
