@@ -57,7 +57,9 @@
 #include "performance_tests.h"
 #endif
 #ifndef WITHOUT_EARLIER_TESTS
+#include "failover_tests.h"
 #include "random_tests.h"
+#include "recovery_tests.h"
 #endif
 
 // This runs before the reader's main, and returns only if the program was not started as the tests.

@@ -2,6 +2,7 @@
 // Chapter 10: pre-vote, check-quorum, leadership transfer and the operator's requests.
 
 #include "live_cluster.h"
+#include "quorums.h"
 
 namespace chapter_tests {
 
@@ -193,6 +194,29 @@ TEST(every_kind_of_reply_counts_toward_the_quorum_check) {
   }
 }
 
+TEST(the_quorum_check_needs_the_same_majorities_as_a_commit) {
+  const Ids old_voters = {1, 2, 3};
+  for (const Ids& voters : {Ids{1, 2}, Ids{2, 3}, Ids{1, 4, 5}, Ids{3, 4, 5}}) {
+    Server changing = new_leader(old_voters);
+    for (const ServerId id : {2U, 3U}) acknowledge(changing, id, 1);
+    changing.change_voters(voters);
+    for (const ServerId id : {4U, 5U}) acknowledge(changing, id, 1);
+    const bool is_joint = voters.contains(4);
+    for (unsigned bits = 0; bits < 32; bits += 2) {
+      situation = "S1's change from { 1 2 3 } to " + Value(voters).text +
+                  " is uncommitted, and only " + Value(subset(bits)).text + " reply";
+      Server server = changing;
+      for (unsigned ticks = 0; ticks <= 2 * max_period; ticks += 100) {
+        for (const ServerId id : subset(bits)) acknowledge(server, id, 1);
+        tick(server, 100);
+      }
+      const Ids reached = subset(bits + 1);
+      expect("whether S1 still leads", server.role == Role::leader,
+             has_majority(reached, voters) && (!is_joint || has_majority(reached, old_voters)));
+    }
+  }
+}
+
 inline unsigned ticks_of_next_leadership(Server server) {
   elect(server);
   unsigned ticks = 0;
@@ -266,6 +290,20 @@ TEST(a_transfer_to_a_dead_server_is_abandoned) {
   cluster.down.clear();
   cluster.tick(70);
   expect("the leaders after the target returns", cluster.leaders(), Ids{1});
+}
+
+TEST(a_transfer_is_abandoned_if_the_target_replies_but_never_takes_over) {
+  for (const Index match : {1U, 2U}) {
+    situation = "the target keeps acknowledging entry " + Value(match).text + " of 2";
+    Server server = new_leader();
+    server.propose("x=1");
+    server.transfer_leadership(3);
+    for (unsigned ticks = 0; ticks <= max_period; ticks += 50) {
+      acknowledge(server, 3, match);
+      tick(server, 50);
+    }
+    expect("what propose returns after two election timeouts", server.propose("x=2"), 3);
+  }
 }
 
 TEST(a_pending_change_waits_for_the_end_of_a_transfer) {

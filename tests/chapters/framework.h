@@ -83,6 +83,9 @@ inline std::string situation;
 // Set this before expectations that another correct design could fail. It says what the book does.
 inline std::string book_choice;
 
+// A test of the whole program sets this when it can tell which part has failed.
+inline Section section_to_reread;
+
 // If this is set, a failure is inconclusive: the test prints this note instead, and passes.
 inline std::string inconclusive_note;
 

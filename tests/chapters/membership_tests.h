@@ -349,10 +349,19 @@ TEST(a_joining_server_votes_after_its_leader_dies) {
   tick(server, 150);
   for (Term term = 2; term < 12; ++term) {
     Server copy = server;
-    expect("what a joining server sends to a candidate, long after the last heartbeat",
-           summary(deliver(copy, 3, term, RequestVote{})), "RequestVoteReply to S3");
+    expect("whether a joining server votes for a candidate, long after the last heartbeat",
+           grants(copy, 3, term), true);
     tick(server, 50);
   }
+}
+
+TEST(a_server_votes_for_and_follows_a_server_outside_its_configuration) {
+  situation = "S1 has the voters { 1 2 }, because it missed the entry that added S3";
+  Server server = new_server({1, 2});
+  expect("whether S1 votes for S3", grants(server, 3, 2, {.last_log_index = 2, .last_log_term = 1}),
+         true);
+  deliver(server, 3, 2, append_after(2, 1));
+  expect("S1's leader after a heartbeat from S3", server.leader, 3);
 }
 
 SECTION(5, "Joint consensus");

@@ -188,8 +188,8 @@ class Differences(unittest.TestCase):
 
 class Sources(unittest.TestCase):
     def test_every_named_heading_is_in_its_chapter(self):
-        sections = [found for file in (ROOT / "tests/chapters").glob("*_tests.h") for found in
-                    re.findall(r'SECTION\((\d+), "(.*)"\)', file.read_text(encoding="utf-8"))]
+        sections = [found for file in (ROOT / "tests/chapters").glob("*.h") for found in
+                    re.findall(r'(?i)section[({](\d+), "(.*?)"', file.read_text(encoding="utf-8"))]
         self.assertEqual({int(chapter) for chapter, _ in sections}, set(CHAPTERS))
         for chapter, heading in sections:
             text = page_of(int(chapter)).read_text(encoding="utf-8")

@@ -112,9 +112,10 @@ inline void print_failure(const Test& test, const Value& checked, const Value& e
   std::printf("  Expected: %s\n", excerpt(expected.text).c_str());
   std::printf("  Got:      %s\n", excerpt(got.text).c_str());
   std::printf("  Test:     %s:%d\n", test.file, test.line);
-  const std::string page = "CHAPTER_" + Value(test.section.chapter).text;  // the script sets it
+  const Section section = section_to_reread.chapter != 0 ? section_to_reread : test.section;
+  const std::string page = "CHAPTER_" + Value(section.chapter).text;  // the script sets it
   const char* path = std::getenv(page.c_str());
-  const std::string heading = test.section.heading;
+  const std::string heading = section.heading;
   const std::string place = heading.empty() ? "" : "\"" + heading + "\" in ";
   std::printf("  Reread:   %s%s\n", place.c_str(), path != nullptr ? path : "");
   std::fflush(stdout);

@@ -1,0 +1,100 @@
+#pragma once
+// Seeded tests of availability: a few aimed faults, then recovery, and then a stable term.
+
+#include "aimed_faults.h"
+#include "recovery.h"
+#include "stability.h"
+
+namespace chapter_tests {
+
+SECTION(CHAPTER, "");
+
+#ifndef RECOVERY_RUNS
+#define RECOVERY_RUNS 60
+#endif
+
+// Only a few runs use the reader's defaults, because long timeouts take long to simulate.
+inline Settings settings_for(unsigned seed) {
+  if (seed % 20 == 1) return {};
+  Settings settings = test_settings();
+#if CHAPTER >= 4
+  if (seed % 3 == 0) settings.max_entries_per_message = 2;
+#endif
+#if CHAPTER >= 13
+  settings.batching = seed % 5 != 0;
+  settings.pipelining = seed % 7 != 0;
+#endif
+  return settings;
+}
+
+// Returns the leader.
+inline Server& expect_recovery(FaultyCluster& cluster, const Ids& group) {
+  cluster.heal();
+  cluster.up = group;
+  cluster.in_flight.clear();
+  cluster.transferred_term = 0;
+  cluster.note(group == cluster.all ? "every server is up and connected"
+                                    : "the network heals, with only " + names_of(group) + " up");
+  return Recovery{cluster}.check();
+}
+
+inline void expect_availability(FaultyCluster& cluster, unsigned seed) {
+  restart_cpu_limit();
+  Ids previous;
+  for (int i = 0; i < 2; ++i) {
+    const Ids group = bare_quorum(cluster);
+    if (group == previous) continue;
+    previous = group;
+    FaultyCluster copy = cluster;
+    Server& leader = expect_recovery(copy, group);
+    if (i == 0 && seed % 2 == 0) Stability{copy, leader}.check_without_faults();
+  }
+  if (seed % 4 != 1) return;  // the rest takes longer than all of the above
+  Stability stability{cluster, expect_recovery(cluster, cluster.all)};
+  stability.check_without_faults();
+  stability.check_with_late_messages();
+#if CHAPTER >= 10
+  stability.check_with_a_rejoining_server();
+#endif
+}
+
+RANDOM_TEST(a_majority_elects_and_keeps_a_leader_after_faults) {
+  for (unsigned seed = 1; seed <= RECOVERY_RUNS; ++seed) {
+    const ServerId size = 3 + seed / 3 % 3;
+    FaultyCluster cluster(seed, subset((1U << size) - 1), size, settings_for(seed));
+    AimedFaults faults{cluster};
+    for (unsigned count = 1 + cluster.below(3); count > 0; --count) faults.during_anything();
+    expect_availability(cluster, seed);
+  }
+}
+
+#if CHAPTER >= 5
+// A removed server may depose the leader with its higher term, so this can take several attempts.
+inline void expect_that_every_server_can_be_added(FaultyCluster& cluster) {
+  Server* leader = &expect_recovery(cluster, cluster.all);
+  cluster.note("the operator adds the other servers");
+  for (int attempts = 0; Membership(cluster, *leader).voters != cluster.all; ++attempts) {
+    if (attempts == 30) {
+      section_to_reread = Section{5, "Catching up a new server"};
+      fail("the voters after 30 attempts", cluster.all, Membership(cluster, *leader).voters);
+    }
+    leader->change_voters(cluster.all);
+    leader = &Recovery{cluster}.check();
+  }
+}
+
+RANDOM_TEST(a_quorum_elects_and_keeps_a_leader_after_faults_during_a_change) {
+  for (unsigned seed = 1; seed <= 2 * RECOVERY_RUNS; ++seed) {
+    const ServerId voters = 1 + seed / 4 % 4;
+    FaultyCluster cluster(seed, subset((1U << voters) - 1), 5, settings_for(seed));
+    AimedFaults faults{cluster};
+    faults.during_a_change();
+    if (cluster.one_in(4)) faults.during_anything();
+    if (cluster.one_in(3)) faults.during_a_change();
+    expect_availability(cluster, seed);
+    if (seed % 4 == 3) expect_that_every_server_can_be_added(cluster);
+  }
+}
+#endif
+
+}  // namespace chapter_tests
