@@ -113,7 +113,7 @@ export class Trial {
     this.drawn = key;
     say(this.caption, state.caption?.text ?? '');
     say(this.play, playing ? 'Pause' : atEnd ? 'Replay' : n > opening ? 'Resume' : 'Play');
-    say(this.lamp, broken ? `${run.broken.invariant} is violated` : 'All invariants hold');
+    say(this.lamp, broken ? 'A confirmed booking is lost' : 'No booking has been lost');
     say(this.verdict, broken ? this.words.without : atEnd ? this.words.with : '');
     this.switch.setAttribute('aria-checked', String(this.on));
     this.root.classList.toggle('is-broken', Boolean(broken));

@@ -107,7 +107,7 @@ class Trial(SphinxDirective):
         given = " ".join(f'data-{name}="{escape(value)}"' for name, value in data.items())
         return f"""<div class="raft-trial" {given}>
 <div class="trial-stage">
-<p class="trial-lamp" role="status">All invariants hold</p>
+<p class="trial-lamp" role="status">No booking has been lost</p>
 <p class="trial-caption" aria-live="polite">{escape(first["text"])}</p>
 <div class="trial-picture">{ring.drawn(after(lost, first["seq"]))}</div>
 {LEGEND}

@@ -42,7 +42,7 @@ const over = (page) => until(page, 'is-over');
 
 scene('a promise breaks within ten seconds, and the page says which and why', {}, async (page) => {
   await until(page, 'is-broken');
-  assert.equal(await page.innerText('.trial-lamp'), 'Leader Completeness is violated');
+  assert.equal(await page.innerText('.trial-lamp'), 'A confirmed booking is lost');
   assert.match(await page.innerText('.trial-verdict'), /S5 was elected without Ada's booking/);
   await over(page);
   assert.match(await page.innerText('.trial-talk .is-lost'), /^That seat is free/);
@@ -59,7 +59,7 @@ scene('with the rule the client keeps what it was given', {}, async (page) => {
   await page.keyboard.press('Space');
   assert.equal(await rule.getAttribute('aria-checked'), 'true');
   await over(page);
-  assert.equal(await page.innerText('.trial-lamp'), 'All invariants hold');
+  assert.equal(await page.innerText('.trial-lamp'), 'No booking has been lost');
   assert.match(await page.locator('.trial-talk li').last().innerText(), /^You do, Ada/);
 });
 
@@ -110,6 +110,9 @@ for (const viewport of [laptop, phone]) {
     });
 }
 
+scene('on a laptop the first screen leads to chapter 1', { viewport: laptop }, (page) =>
+  assertOnScreen(page, '.first-ways a:first-child'));
+
 /** Clicks servers and action buttons by name, as a reader does. */
 async function follow(page, steps) {
   await page.click('.trial-yours');
@@ -139,7 +142,7 @@ for (const { name, path, line, steps, candidate } of [
       assert.equal(await decoration(), 'line-through');
       await page.click('.trial-play');
       await over(page);
-      assert.equal(await page.innerText('.trial-lamp'), 'Leader Completeness is violated');
+      assert.equal(await page.innerText('.trial-lamp'), 'A confirmed booking is lost');
       await page.click('.trial-switch');
       assert.equal(await decoration(), 'none');
       await over(page);
@@ -225,6 +228,7 @@ scene('it stops when the reader wants it', { reducedMotion: 'reduce' }, async (p
 
 for (const [width, height] of [
   [390, 844],
+  [390, 664],
   [820, 1180],
   [1366, 768],
   [1366, 650], // the same screen without the browser's toolbars
