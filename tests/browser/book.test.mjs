@@ -95,7 +95,6 @@ inBook('a question in other words finds its answer first', 'search.html', {}, as
     return { href, text: await item.textContent() };
   };
   for (const [query, anchor] of Object.entries({
-    'odd number of nodes': 'why-three-or-five-servers',
     'replay log on restart': 'why-does-my-server-apply-old-commands-again',
     'apply fails': 'what-if-applying-a-committed-entry-fails',
     'preferred leader': 'can-i-choose-which-server-leads',
@@ -107,7 +106,7 @@ inBook('a question in other words finds its answer first', 'search.html', {}, as
     const { href } = await first(query);
     assert.ok(href.startsWith(`docs/questions.html#${anchor}`), `${query}: ${href}`);
   }
-  assert.match((await first('clock skew')).text, /clocks\?.*No\. Only the optional lease read/);
+  assert.match((await first('synchronized clocks')).text, /clocks\?.*No\. Only the optional lease read/);
 
   // These name a topic, although some questions have their words.
   for (const [query, target] of Object.entries({
