@@ -143,7 +143,8 @@ class Figure {
     this.captions.show(n, `${milliseconds(moment.time)} ms`, words, playing);
     this.timeline.show(told, n);
     this.controls.show(playing, words);
-    this.acting.show(began ? this.stops.latest(n) : {}, n);
+    const line = this.linked?.n === n ? this.linked.line : null;
+    this.acting.show(began ? this.stops.latest(n) : {}, n, line);
     if (led === this) this.acting.light();
     this.isShown?.(n);
   }
@@ -172,6 +173,7 @@ class Figure {
     const moment = readMoment(text, this.model);
     if (!moment) return false;
     led = this;
+    this.linked = { n: moment.n, line: new URLSearchParams(text).get('line') };
     this.show(moment.n, glides, moment.choice);
     return true;
   }

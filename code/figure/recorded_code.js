@@ -5,6 +5,7 @@
 
 import { h } from '../drawing/html.js';
 import { light, listedLines, listingOf } from '../step_panel/listings.js';
+import { hasRun } from '../step_panel/recording.js';
 import { StepPanel } from '../step_panel/step_panel.js';
 
 export class RecordedCode {
@@ -12,6 +13,8 @@ export class RecordedCode {
   #step = null;
   /** @type {Element[]} */
   #lines = [];
+  /** @type {string | null} */
+  #lineText = null;
 
   /** @param {import('../step_panel/recording.js').Recording} recording */
   constructor(recording) {
@@ -25,13 +28,24 @@ export class RecordedCode {
   /**
    * @param {{ told?: { seq: number } | null }} stop `told` is the event that the figure describes
    * @param {number} n
+   * @param {string | null} lineText a part of the line to open at, if a link has chosen one
    */
-  show({ told }, n) {
-    const step = this.recording.stepAt(told?.seq ?? n);
-    if (step === this.#step) return;
+  show({ told }, n, lineText) {
+    // A crash or a client's event runs no code, and an earlier step's would not explain it.
+    const step = told ? this.recording.stepFor({ kind: 'event', n: told.seq }, n)
+      : this.recording.stepAt(n);
+    if (step === this.#step && lineText === this.#lineText) return;
     this.#step = step;
+    this.#lineText = lineText;
     this.#lines = listedLines(step?.calls ?? []);
-    if (this.panel.root.isConnected) this.panel.show(step);
+    if (this.panel.root.isConnected) this.#fillPanel();
+  }
+
+  #fillPanel() {
+    this.panel.show(this.#step);
+    const line = this.#lineText && this.#step?.calls.flatMap(({ lines }) => lines)
+      .find((each) => hasRun(each) && each.text.includes(this.#lineText));
+    if (line) this.panel.code.show(this.#step.calls, [], line);
   }
 
   light() {
@@ -43,6 +57,6 @@ export class RecordedCode {
     this.root.textContent = opens ? 'Hide code' : 'Show code';
     if (!opens) return this.panel.root.remove();
     this.root.closest('.figure-words').after(this.panel.root);
-    this.panel.show(this.#step); // only now, because it scrolls to the deciding line
+    this.#fillPanel();
   }
 }

@@ -6,10 +6,14 @@ the book has one. And a few words can show a moment in a figure of the same page
 In angle brackets stands the figure, which is the file's name without its ending, and a moment
 (moments.py); behind a slash may stand what to look at: <first-leader 11ms / S2->S1>. A figure that
 the page does not show is an error, and so is whatever its run does not have.
+
+Show code guesses which line decided the step. To choose another, end with " @ " and a part of it.
+tests/browser/figure_links.test.mjs checks that this line ran.
 """
 
 import re
 from pathlib import Path
+from urllib.parse import quote
 
 from docutils import nodes
 from sphinx.util import logging
@@ -20,7 +24,7 @@ from clauses import linked, place_of_scenario
 from moments import NoSuchMoment, event_at, selected
 from recorded import Recorded, RunFailed
 
-FORM = re.compile(r"(.+?)\s*<([\w/-]+) (.+?)(?: / (.+))?>", re.DOTALL)
+FORM = re.compile(r"(.+?)\s*<([\w/-]+) (.+?)(?: / (.+?))?(?: @ (.+))?>", re.DOTALL)
 
 
 class moment(nodes.inline):
@@ -32,7 +36,7 @@ class At(SphinxRole):
         form = FORM.fullmatch(self.text)
         if not form:
             return self.wrong("wanted: words <figure moment>, as in S1 wins <first-leader 21ms>")
-        words, name, wanted, thing = form.groups()
+        words, name, wanted, thing, line = form.groups()
         chapter = Path(self.env.docname).parent.name
         path = f"diagrams/{name if '/' in name else f'{chapter}/{name}'}.raft"
         try:
@@ -41,6 +45,7 @@ class At(SphinxRole):
             on = f"&amp;on={selected(thing, page, number)}" if page and thing else ""
         except (RunFailed, NoSuchMoment) as problem:
             return self.wrong(f"{path}: {problem}")
+        on += f"&amp;line={quote(line)}" if line else ""
         return [moment("", words, path=path, page=self.env.docname, address=f"{number}{on}")], []
 
     def wrong(self, why):
