@@ -8,6 +8,7 @@
 #include <map>
 #include <utility>
 
+#include "campaign/stall_scenario.h"
 #include "core/ensure.h"
 #include "scenario/scenario_printer.h"
 #include "scenario/scenario_run.h"
@@ -31,13 +32,9 @@ std::optional<ScenarioRun> run_of(const Lines& lines, const NodeType& node, bool
 // The trials of one failed run: what may be left out, what it still has to do.
 class Trials {
  public:
-  Trials(const DrawnRun& run, const NodeType& node, const std::function<bool()>& going_on,
-         std::uint64_t most_steps)
-      : run_(run),
-        node_(node),
-        complete_(**find_node_type(node.name)),
-        going_on_(going_on),
-        most_steps_(most_steps) {}
+  Trials(const DrawnRun& run, const NodeType& node, const NodeType& complete,
+         const std::function<bool()>& going_on, std::uint64_t most_steps)
+      : run_(run), node_(node), complete_(complete), going_on_(going_on), most_steps_(most_steps) {}
 
   bool variant() const { return &node_ != &complete_; }
 
@@ -49,8 +46,12 @@ class Trials {
   bool fails(const Lines& lines) {
     if (!going_on_() || steps_ > most_steps_) return false;
     const auto run = perform(lines, node_, variant());
-    return run && same_failure(*run) && (!spares_complete_ || passes_on_complete(lines));
+    if (!run || !same_failure(*run)) return false;
+    return !spares_complete_ || (passes_on_complete(lines) && passes_other_seeds(run->scenario()));
   }
+
+  /// Without the lines that repair the faults, a correct program might pass only by luck.
+  void require_other_seeds() { other_seeds_ = 2; }
 
   bool passes_on_complete(const Lines& lines) {
     const auto run = perform(lines, complete_, false);
@@ -62,6 +63,15 @@ class Trials {
     auto run = run_of(lines, node, go_on);
     if (run) steps_ += run->stage().counts().steps;
     return run;
+  }
+
+  bool passes_other_seeds(const Scenario& scenario) const {
+    for (unsigned i = 1; i <= other_seeds_; ++i) {
+      const ScenarioOverrides other{
+          .node = &complete_, .seed = scenario.setup.seed + i, .record = false};
+      if (!run_scenario(scenario, other).passed()) return false;
+    }
+    return true;
   }
 
   bool same_failure(const ScenarioRun& run) const {
@@ -78,6 +88,7 @@ class Trials {
   const std::function<bool()>& going_on_;
   std::uint64_t most_steps_;
   bool spares_complete_ = false;
+  unsigned other_seeds_ = 0;
   std::uint64_t steps_ = 0;
 };
 
@@ -215,12 +226,8 @@ std::string told(const Failure& failure) {
   return failure.expectation ? failure.message : failure.what + ": " + failure.message;
 }
 
-}  // namespace
-
-ShortRun shorten(const DrawnRun& run, const NodeType& node, const std::function<bool()>& going_on,
-                 std::uint64_t most_steps) {
+ShortRun shorten_with(Trials trials, const DrawnRun& run, const NodeType& node) {
   ensure(run.failure.has_value(), "a run that has failed");
-  Trials trials(run, node, going_on, most_steps);
   const bool invariant = run.failure->invariant;
   Lines lines = run.lines;
   lines.insert(lines.begin(), fmt::format("title \"Fuzzer seed {}\"", run.seed));
@@ -238,6 +245,27 @@ ShortRun shorten(const DrawnRun& run, const NodeType& node, const std::function<
   const auto last = run_of(result.lines, node, trials.variant());
   if (last) result.violation = last->stage().violation();
   if (!invariant) result.failure = told(*run.failure);
+  return result;
+}
+
+}  // namespace
+
+ShortRun shorten(const DrawnRun& run, const NodeType& node, const std::function<bool()>& going_on,
+                 std::uint64_t most_steps) {
+  return shorten_with({run, node, **find_node_type(node.name), going_on, most_steps}, run, node);
+}
+
+ShortRun shorten_against(const NodeType& reference, const DrawnRun& run, const NodeType& node,
+                         const std::function<bool()>& going_on) {
+  ensure(run.failure.has_value(), "a run that has failed");
+  // A reader's code is not optimized, and each trial of a stall runs until its deadline.
+  const std::uint64_t max_steps = run.failure->invariant ? 40'000'000 : 6'000'000;
+  const auto stall = run.failure->invariant ? std::nullopt : restate_as_stall(run, node, reference);
+  const DrawnRun& failed = stall ? *stall : run;
+  Trials trials(failed, node, reference, going_on, max_steps);
+  if (stall) trials.require_other_seeds();
+  ShortRun result = shorten_with(trials, failed, node);
+  if (stall) result.lines_before = run.lines.size() + 1;  // with the title
   return result;
 }
 

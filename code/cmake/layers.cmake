@@ -66,12 +66,13 @@ piece(simulated-disk
 
 # The input and output of the demos.
 piece(console
-  cli/console/as_typed.cpp cli/console/crash_replay.cpp cli/console/demo_steps.cpp
-  cli/console/demo_tables.cpp cli/console/enter_key.cpp cli/console/program_errors.cpp
+  cli/console/as_typed.cpp cli/console/crash_replay.cpp cli/console/demo_comparison.cpp
+  cli/console/demo_steps.cpp cli/console/demo_tables.cpp cli/console/diagnosis_text.cpp
+  cli/console/enter_key.cpp cli/console/program_errors.cpp
   cli/console/reader_program.cpp cli/console/refuse.cpp cli/console/run_table.cpp
   cli/console/scene.cpp cli/console/screen.cpp cli/console/server_table.cpp cli/console/telling.cpp
-  cli/files/installation.cpp cli/files/player_page.cpp cli/files/program_path.cpp
-  cli/files/trace_file.cpp cli/files/whole_file.cpp)
+  cli/files/diagnosis.cpp cli/files/installation.cpp cli/files/player_page.cpp
+  cli/files/program_path.cpp cli/files/trace_file.cpp cli/files/whole_file.cpp)
 
 # Demos 1 to 10, which wait for no piece after this one.
 piece(demos
@@ -103,8 +104,9 @@ piece(scenario
 # The input and output that `run` adds.
 piece(run-console
   cli/console/book_comparison.cpp cli/console/interrupt.cpp cli/console/node_choice.cpp
-  cli/console/run_verdict.cpp cli/console/seed_runs.cpp cli/console/shell_word.cpp
-  cli/console/step_text.cpp cli/console/written_over.cpp
+  cli/console/run_diagnosis.cpp cli/console/run_verdict.cpp cli/console/seed_runs.cpp
+  cli/console/shell_word.cpp cli/console/stall.cpp cli/console/step_text.cpp cli/console/why.cpp
+  cli/console/written_over.cpp
   cli/files/scenario_files.cpp)
 
 # The command `run`.

@@ -48,43 +48,6 @@ find_mine_folder() { # find_mine_folder OPTION
       "Name your folder with --mine=FOLDER, or start from a copy with ./learn copy 4."
 }
 
-copy_mine_header() { # copy_mine_header FILE DIRECTORY MARKS
-  local file name script scripts=()
-  file=$(real_file "$1")
-  name=${1##*/}
-  [[ $1 == "$MINE_FOLDER"/* ]] || name=code/plain/$(basename "${file%/*}")/$name
-  for script in code/plain_host/rewriter/*.awk; do scripts+=(-f "$script"); done
-  LC_ALL=C SOURCE=$file NAME=$name MARKS=$3 RULES=$2/rules.txt RULE_NUMBERS='' \
-    awk "${scripts[@]}" <"$file" >"$2/${1##*/}"
-}
-
-write_mine_sources() { # write_mine_sources DIRECTORY MARKS: fails if the code cannot be marked
-  local file headers=(raft.h) version='bare_version<plain::Server>'
-  rm -rf "$1" && mkdir -p "$1"
-  : >"$1/rules.txt"
-  for file in "$MINE_FOLDER"/*.h; do
-    [[ ! -f $file ]] || copy_mine_header "$file" "$1" "$2" || return
-  done
-  if ((MINE_CHAPTER > 10)); then # the simulator has no clients for the later stores
-    for file in "$CHECKOUT"/code/plain/availability/*.h; do
-      [[ $file == */raft.h ]] || copy_mine_header "$file" "$1" "$2" || return
-    done
-  fi
-  if ((MINE_CHAPTER >= 6)); then
-    headers+=(replica.h storage.h)
-    version='database_version<plain::Replica, plain::Storage, plain::Reader, plain::encode>'
-  fi
-  {
-    printf '#include "%s"\n' cli/mine/version.h "${headers[@]}"
-    echo "raft::mine::Version raft::mine::readers_version() {"
-    echo "  static_assert(check_messages<plain::Server, $MINE_CHAPTER>());"
-    echo "  return $version($MINE_CHAPTER, {"
-    sort -u "$1/rules.txt" | sed 's/.*/    "&",/'
-    echo "  });"
-    echo "}"
-  } >"$1/version.cpp"
-}
-
 compile_new_mine_sources() { # compile_new_mine_sources PROGRAM
   local sources=build/mine/sources
   # Unchanged sources keep their dates, so that they are not compiled again.
@@ -131,10 +94,32 @@ build_mine() { # build_mine PROGRAM: builds PROGRAM-mine
   unlock_checkout
 }
 
+# The tutor puts this comment into a program with a hidden bug. tests/chapters/run looks for it too.
+hides_exercise_bug() {
+  LC_ALL=C grep -aqs '// The bug of the exercise [0-9a-z/-]* is in ' "$MINE_FOLDER"/*.h
+}
+
+describe_mine_run() { # describe_mine_run ARGUMENT...: sets what code/cli/mine/startup.cpp reads
+  export RAFT_MINE_OPTION=$MINE_OPTION RAFT_MINE_FOLDER=$MINE_FOLDER_NAME
+  export RAFT_MINE_BOOK=$CHECKOUT/code/plain/${PLAIN_VERSIONS[MINE_CHAPTER < 10 ? MINE_CHAPTER : 10]}
+  export RAFT_MINE_COMMAND RAFT_MINE_NO_COMPARISON=''
+  RAFT_MINE_COMMAND="$TYPED_NAME $(printf '%q ' "$@")$MINE_OPTION"
+  if hides_exercise_bug; then
+    RAFT_MINE_NO_COMPARISON="it would give away the exercise's bug"
+  elif ((MINE_CHAPTER > 12)); then
+    RAFT_MINE_NO_COMPARISON="the simulator has the book's Raft only up to chapter 12"
+  fi
+}
+
 run_mine() { # run_mine ARGUMENT...: builds a program, runs it in the caller's directory, and exits
   # shellcheck source=code/cli/plain_files.sh
   source code/cli/plain_files.sh
+  # shellcheck source=code/learn/mine_sources.sh
+  source code/learn/mine_sources.sh
+  find_mine_headers
   report_replaced_settings
+  report_unrecorded_files
+  describe_mine_run "$@"
   [[ $(program_for "$@") == raft ]] || try_mine raft-run "$@"
   try_mine raft "$@"
 }
@@ -149,9 +134,8 @@ try_mine() { # try_mine PROGRAM ARGUMENT...: returns only if the command needs t
   cd "$CALLER_DIR" || exit
   # The redirections hide the shell's own message about a crash.
   {
-    RAFT_PROGRAM_NAME=$TYPED_NAME RAFT_MINE_OPTION=$MINE_OPTION RAFT_MINE_FOLDER=$MINE_FOLDER_NAME \
-      RAFT_MINE_CRASH_FILE=$MINE_RUN/crash EXERCISE_STACK_FILE=$MINE_RUN/stack \
-      "$MINE_RUN/raft-mine" "$@" 2>&4 || status=$?
+    RAFT_PROGRAM_NAME=$TYPED_NAME RAFT_MINE_CRASH_FILE=$MINE_RUN/crash \
+      EXERCISE_STACK_FILE=$MINE_RUN/stack "$MINE_RUN/raft-mine" "$@" 2>&4 || status=$?
   } 4>&2 2>/dev/null
   ((status <= 128)) || report_mine_crash "$(kill -l "$status")"
   [[ $status == "$NEEDS_FULL_PROGRAM" && $program != raft ]] || exit "$status"

@@ -64,6 +64,15 @@ mine_frames() { # mine_frames SIGNAL: each frame's function and place, innermost
     addr2line -Cfi -e "$MINE_RUN/raft-mine"
 }
 
+# The program saved its replay before we knew the reason. See code/cli/console/crash_replay.cpp.
+add_reason_to_replay() { # add_reason_to_replay REASON ADVICE
+  local page unknown='"text":"Your code stopped here.","advice":""'
+  page=$(LC_ALL=C sed -n 's/^Replay up to that step: //p' "$MINE_RUN/crash")
+  [[ $page == *.html && -f $page ]] || return 0
+  LC_ALL=C sed "/id=\"diagnosis\"/s/$unknown/\"text\":\"$1\",\"advice\":\"$2\"/" \
+    <"$page" >"$MINE_RUN/replay" && cat "$MINE_RUN/replay" >"$page"
+}
+
 # report_mine_crash SIGNAL: exits with 1, unless the signal came from outside.
 report_mine_crash() {
   [[ $1 =~ ^(ABRT|BUS|FPE|ILL|SEGV|TRAP|XCPU)$ ]] || return 0
@@ -90,11 +99,13 @@ report_mine_crash() {
     problem='left a server in a state that the simulator cannot continue from'
     remedy="Look for a wrong index or server ID, or an index that never advances."
   fi
+  add_reason_to_replay "Your code $problem." "$remedy" || true
   echo >&2
   show_error "Your code $problem."
   [[ -z $places ]] || printf '\n%s\n\n' "$places" >&2
+  say "$remedy" "" 3>&2
   [[ ! -s $MINE_RUN/crash ]] || printf '%s\n\n' "$(<"$MINE_RUN/crash")" >&2
-  say "$remedy" "The chapter's tests may narrow it down:" "$(mine_verify_command)" 3>&2
+  say "The chapter's tests may narrow it down:" "$(mine_verify_command)" 3>&2
   exit 1
 }
 

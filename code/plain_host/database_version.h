@@ -109,6 +109,7 @@ class DatabaseVersion final : public Database {
       storage_.save(replica_.raft);
     }
     if (!is_recording()) return;
+    note_disk_calls(disk.queued());
     const bool idle = !std::exchange(needs_save_, false) && disk.queued().empty();
     record_result(replica_.raft, mirror_, {.idle_follow_up = idle});
   }
@@ -125,6 +126,8 @@ class DatabaseVersion final : public Database {
     }
     mirror_.set_last_applied(applied());
     if (is_recording()) {
+      auto& recorded = step_responses();
+      for (const auto& response : replica_.responses) recorded.push_back(response.text);
       record_result(replica_.raft, mirror_, {.idle_follow_up = idle && replica_.responses.empty()});
     }
     for (const auto& response : std::exchange(replica_.responses, {})) {

@@ -4,10 +4,13 @@
 /// not ended, such as an idle tick, leaves nothing behind. Each thread has its own state.
 
 #include <cstddef>
+#include <span>
 #include <string>
+#include <vector>
 
 #include "plain_host/step_values.h"
 #include "simulation/step_scope.h"
+#include "storage/disk.h"
 #include "trace/marks.h"
 
 namespace raft::plain_host {
@@ -29,6 +32,10 @@ void resume_step();
 void note_ticks(unsigned ticks);
 /// The functions that run from now on save or apply. resume_step() implies this.
 void begin_follow_up();
+/// Notes what a save has asked of the disk.
+void note_disk_calls(std::span<const storage::DiskOperation> operations);
+/// Notes that the step has applied its entries, and returns its list of responses to add to.
+std::vector<std::string>& step_responses();
 
 /// What a step has done since it was begun or resumed.
 struct StepResult {

@@ -100,7 +100,7 @@ function(include_switchable_plain_raft target)
 
   set(directory ${generated}/plain_host/switchable)
   set(all_rules "")
-  set(rewriter main rules tokens functions statements)
+  set(rewriter main rules tokens macros functions statements)
   list(TRANSFORM rewriter PREPEND ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/rewriter/)
   list(TRANSFORM rewriter APPEND .awk)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${rewriter})

@@ -45,6 +45,8 @@ void apply_site(ListedFunction& function, const marks::Site& site,
   } else if (site.kind == marks::SiteKind::disabled && count > 0) {
     first.state = LineState::disabled;
     first.label = "off";
+  } else if (site.kind == marks::SiteKind::lambda && count == 0 && first.state == LineState::ran) {
+    add_label(first, "lambda not called");
   }
 }
 
@@ -152,7 +154,8 @@ void mark_pending_call(ListedFunction& caller, const ListedFunction& callee) {
 void drop_counts(ListedFunction& function) {
   for (ListedLine& line : function.lines) {
     if (line.state == LineState::disabled) continue;
-    const bool no = line.label.contains("no");
+    const bool no =
+        line.label.ends_with("no") || line.label.contains("no,") || line.label.contains("no;");
     if (line.label.contains("yes")) {
       line.label = no ? "yes and no" : "yes";
     } else {

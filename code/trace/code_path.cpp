@@ -10,7 +10,17 @@ void CodePath::add(const marks::Function& function, marks::Mark mark) {
     counters.resize(counters.size() + function.pairs);
   }
   Call& call = calls[position];
-  if (mark != marks::function_exit) call.last_mark = mark;
+  // After a lambda or a recursive call, the function continues in the statement that it had
+  // reached.
+  const bool enters = mark == marks::function_entry || mark == marks::lambda_entry;
+  const bool exits = mark == marks::function_exit || mark == marks::lambda_exit;
+  if (enters && function.reports_exits) suspended.push_back(call.last_mark);
+  if (exits && !suspended.empty()) {
+    call.last_mark = suspended.back();
+    suspended.pop_back();
+  }
+  if (mark >= marks::lambda_entry) return;
+  if (!exits) call.last_mark = mark;
 
   Counter& pair = counters[call.first_counter + mark / 2U];
   const std::uint32_t visit = pair.counts[0] + pair.counts[1];

@@ -32,6 +32,7 @@ struct CodePath {
 
   std::vector<Call> calls;
   std::vector<Counter> counters;
+  std::vector<marks::Mark> suspended = {};  ///< `last_mark` before each call that is in progress
 
   /// Counts one visit to a mark.
   void add(const marks::Function& function, marks::Mark mark);

@@ -13,6 +13,9 @@ namespace raft::marks {
 using Mark = std::uint16_t;
 inline constexpr Mark function_entry = 0;
 inline constexpr Mark function_exit = 1;
+/// These surround a lambda's body, and are not counted.
+inline constexpr Mark lambda_entry = 0xfffe;
+inline constexpr Mark lambda_exit = 0xffff;
 
 /// What reaching a site's mark means.
 enum class SiteKind : std::uint8_t {
@@ -20,6 +23,8 @@ enum class SiteKind : std::uint8_t {
   branch,     ///< the condition was true
   loop,       ///< the loop began a pass
   disabled,   ///< the line was skipped, because its rule is disabled
+  lambda,     ///< the lambda that starts in this line was called
+  condition,  ///< a `do` loop is about to test its condition
 };
 
 /// Some lines of a function, counted from 0 at its first line.
@@ -39,6 +44,7 @@ struct Function {
   bool is_lookup;  ///< it is const or static, and its result is not a bool
   std::span<const Site> sites;
   const char* text;
+  bool reports_exits = false;  ///< it has an ExitMark, and so does each of its lambdas
 };
 
 using Hook = void (*)(const Function& function, Mark mark);
@@ -46,11 +52,12 @@ using Hook = void (*)(const Function& function, Mark mark);
 /// Receives this thread's marks. Null while nothing is recorded.
 inline thread_local Hook hook = nullptr;
 
-/// Reports a function's exit, so that a crash is not blamed on a function that has returned.
+/// Reports an exit, so that a crash is not blamed on a function or a lambda that has returned.
 struct ExitMark {
   const Function& function;
+  Mark mark = function_exit;
   constexpr ~ExitMark() {
-    if (!__builtin_is_constant_evaluated() && hook != nullptr) hook(function, function_exit);
+    if (!__builtin_is_constant_evaluated() && hook != nullptr) hook(function, mark);
   }
 };
 

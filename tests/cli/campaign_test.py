@@ -91,8 +91,8 @@ class Campaign(unittest.TestCase):
     def test_a_failure_without_a_broken_invariant_is_told_as_what_it_is(self):
         done = self.raft("campaign", "--bug", "refuses-equal-logs", "--seeds", "1")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("Seed 1 failed.\n\n  expected: leader; found: ", done.stdout)
-        self.assertIn("\nTo see it again:\n  raft run campaign-1.raft --bug refuses-equal-logs\n",
+        self.assertIn("Seed 1 failed. The cluster stalled\n\n  No leader was elected", done.stdout)
+        self.assertIn("For a replay:\n  raft run campaign-1.raft --bug refuses-equal-logs --quiet",
                       done.stdout)
         self.assertNotIn("The property:", done.stdout)
         again = self.raft("run", "campaign-1.raft", "--bug", "refuses-equal-logs", "--quiet")

@@ -22,6 +22,20 @@ class MineTest(ReaderTest):
         lines = (self.home / "run.jsonl").read_text(encoding="utf-8").splitlines()
         return [json.loads(line) for line in lines]
 
+    def diagnosis(self, page="run.html"):
+        text = (self.home / page).read_text(encoding="utf-8")
+        return json.loads(re.findall('id="diagnosis">(.*?)</script>', text)[0])
+
+    def assert_replay_marks(self, place, page="run.html"):
+        lines = self.diagnosis(page)["difference"]["lines"]
+        self.assertEqual([f"{line['path']}:{line['line']}" for line in lines], [place])
+
+    def assert_offers_replay(self, report, place):
+        (command,) = re.findall(r"For a replay:\n.*?learn (.*)", report)
+        arguments = shlex.split(command)
+        self.learn(*arguments, status=1)
+        self.assert_replay_marks(place, arguments[-1])
+
     def assert_same_events(self, scenario):
         arguments = ["run", scenario, "--quiet", "--trace", "run.jsonl"]
         subprocess.check_output([ROOT / "build/bin/raft", *arguments], cwd=self.home)
@@ -37,13 +51,16 @@ class Run(MineTest):
 
     def test_the_changed_line_decides_the_run(self):
         self.copy(4)
-        self.edit("last_log_index >= last_index()", "last_log_index <= last_index()")
+        place = self.edit("last_log_index >= last_index()", "last_log_index <= last_index()")
         self.edit("election_timeout_max = 300", "election_timeout_max = 5000")
         report = self.mine("run", "restriction-on", status=1)
         self.assertIn("Leader Completeness is violated", report)
         self.assertIn("replaces the timeouts in your Settings", report)
         self.assertNotIn(BOOK_FAILS_TOO, report)
-        self.assertIn(BOOK_FAILS_TOO, self.mine("run", "basic-election", status=1))
+        self.assertRegex(report, rf"(?s)first differ at 74 ms.*yours: +voted_for = S3.*{place} ")
+        report = self.mine("run", "basic-election", status=1)
+        self.assertIn(BOOK_FAILS_TOO, report)
+        self.assertNotIn("first differ", report)
 
 
 class Guide(MineTest):
@@ -264,10 +281,31 @@ class Recording(MineTest):
         (step,) = re.findall("The last step.*\n.*", report)
         self.assertIn(step, self.mine("run", "campaign-5.raft", status=1))
 
+    def test_included_files_are_recorded_or_named(self):
+        self.copy(4)
+        (self.folder / "lib").mkdir()
+        files = {"count.h": "#pragma once\nstruct Count { unsigned long n; };\n",
+                 "lib/half.hpp": '#include "../count.h"\n'
+                                 "inline bool over_half(Count a, Count b) {\n"
+                                 "  return a.n * 2 > b.n;\n}\n",
+                 "members.inc": "int zero() { return 0; }\n",
+                 "../outside.h": "#define BOTH ++ticks; --ticks\n"}
+        for name, text in files.items():
+            (self.folder / name).write_text(text, encoding="utf-8")
+        self.edit("#include <map>", '#include <map>\n#include "count.h"\n#include "lib/half.hpp"\n'
+                  '#include "../outside.h"')
+        self.edit("struct Server {", 'struct Server {\n#include "members.inc"')
+        self.edit("servers.size() > voters.size() / 2",
+                  "over_half({servers.size()}, {voters.size()})")
+        report = self.mine("run", "restriction-on", "--why", "105ms")
+        for text in ("a.n * 2 > b.n", "lines of members.inc", "lines of ../outside.h"):
+            self.assertIn(text, report)
+        place = self.edit("bool grant = true;", "bool grant = true; if (!grant) BOTH;")
+        self.assertRegex(self.mine("run", "restriction-on"), f"runs unmarked.*\n +{place}: ")
+
     def test_code_that_cannot_be_marked_still_runs(self):
         self.copy(4)
-        self.edit("  if (grant) {", "  if (id == 0)\n#if 0\n return;\n#else\n ++id;\n#endif\n"
-                  "if (grant) {")
+        self.edit("  if (grant) {", "  int raft_exit_mark;\nif (grant) {")
         for _ in range(2):  # the second run remembers that the marks don't compile
             report = self.mine("run", "restriction-on", "--why", "74ms")
             self.assertRegex(report, r"(?s)runs unmarked.*last_index\(\) = 2")

@@ -23,6 +23,7 @@ add_area_test(NAME plain.paxos COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/
 set(REWRITER_TEST ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/rewriter_test.py)
 add_test(NAME plain.rewriter COMMAND ${REWRITER_TEST} Rewriting)
 add_area_test(NAME plain.rewriter_gcov COMMAND ${REWRITER_TEST} AgainstGcov AREAS mine)
+add_area_test(NAME plain.rewriter_awks COMMAND ${REWRITER_TEST} OtherAwks AREAS mine)
 add_area_test(NAME plain.fuzzer
   COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/fuzzer_test.py -v AREAS plain-short)
 

@@ -19,12 +19,29 @@ CODE = FIXTURES.parents[2] / "code"
 STYLES = (FIXTURES / "styles.txt").read_text(encoding="utf-8")
 RECORDER = [FIXTURES / "print_recording.cpp", "trace/code_path.cpp", "rendering/code_listing.cpp",
             "text/lines.cpp", "text/readable.cpp"]
+MACROS = """#define BOTH a(); \\
+  b()
+#define ALIAS BOTH
+#define TRACE if (false) printf
+#define OTHERWISE else
+#define DEBUG(code) code
+#define LIKELY [[likely]]
+#define TWO do { a(); } while (0); b()
+#define ONE do { if (a) { b(); } } while (false)  // if
+#define SAY(text) puts("if; " text)
+"""
+UNSAFE_USES = ("if (c) BOTH;", "while (c) x = ALIAS;", 'if (c) TRACE("x"); else d();',
+               'TRACE("x"); else d();', "if (c) d(); OTHERWISE e();", "if (c) DEBUG(a(); b());",
+               "if (c) LIKELY { a(); } b();", "if (c) TWO;", 'if (c)\n#include "a.inc"\nb();')
+SAFE_USES = ("if (c) { BOTH; }", 'TRACE("x"); d();', "if (c) ONE; else d();", 'if (c) SAY("for;");',
+             "if (c) {\n#ifdef X\na();\n#endif\n}")
 
 
-def rewrite(text: str, marks: str, awk: str = "awk") -> subprocess.CompletedProcess[str]:
+def rewrite(text: str, marks: str, awk: str = "awk",
+            headers: str = "") -> subprocess.CompletedProcess[str]:
     scripts = [word for path in CODE.glob("plain_host/rewriter/*.awk") for word in ("-f", path)]
     settings = {"LC_ALL": "C", "SOURCE": '/a "b\\/raft.h', "NAME": "raft.h", "MARKS": marks,
-                "RULES": os.devnull}
+                "RULES": os.devnull, "HEADERS": headers}
     return subprocess.run([*awk.split(), *scripts], env=os.environ | settings, input=text,
                           encoding="utf-8", capture_output=True, check=False)
 
@@ -61,14 +78,38 @@ class Rewriting(unittest.TestCase):
             self.assertIn("raft.h:2: ", done.stderr)
             self.assertIn(text, rewrite(text, "none").stdout)
 
+    def test_a_macro_counts_in_whichever_header_it_is_defined(self):
+        with tempfile.NamedTemporaryFile("w", encoding="utf-8-sig", newline="\r\n") as header:
+            header.write(MACROS)
+            header.flush()
+            for code in UNSAFE_USES + SAFE_USES:
+                function = f"void f() {{ {code} }}"
+                status = 3 if code in UNSAFE_USES else 0
+                self.assertEqual(rewrite(MACROS + function, "statements").returncode, status, code)
+                done = rewrite(function, "statements", headers=header.name)
+                self.assertEqual(done.returncode, status, code)
+
+    def test_a_macros_arguments_stay_as_they_are(self):
+        call = "SHOW([] { return 1; }())"
+        copy = rewrite(f"#define SHOW(x) puts(#x)\nvoid f() {{ {call}; }}", "statements").stdout
+        self.assertIn(call, copy.split("#line")[1])
+
+
+class OtherAwks(unittest.TestCase):
     def test_every_installed_awk_writes_the_same_copy(self):
-        text = "\ufeff" + STYLES + (CODE / "plain/performance/raft.h").read_text(encoding="utf-8")
-        expected = rewrite(text, "statements").stdout
-        self.assertIn("RAFT_MARK", expected)
-        for awk in ("mawk", "gawk", "gawk --posix", "busybox awk", "original-awk"):
-            if shutil.which(awk.split()[0]):
+        awks = [awk for awk in ("mawk", "gawk", "gawk --posix", "busybox awk", "original-awk")
+                if shutil.which(awk.split()[0])]
+        if len({awk.split()[0] for awk in awks}) < 2:
+            self.skipTest("only one awk is installed")
+        program = STYLES + (CODE / "plain/performance/raft.h").read_text(encoding="utf-8")
+        self.assertIn("RAFT_MARK", rewrite(program, "statements").stdout)
+        uses = [f"{MACROS}void f() {{ {code} }}" for code in UNSAFE_USES + SAFE_USES]
+        for text in ("\ufeff" + program, *uses):
+            expected = rewrite(text, "statements")
+            for awk in awks:
                 done = rewrite(text, "statements", awk)
-                self.assertTrue((done.stdout, done.stderr) == (expected, ""), awk + done.stderr)
+                self.assertEqual(done.stderr, expected.stderr, awk)
+                self.assertTrue(done.stdout == expected.stdout, awk)
 
 
 @unittest.skipUnless(shutil.which("gcov"), "gcov is not installed")
@@ -126,6 +167,29 @@ class AgainstGcov(unittest.TestCase):
                 self.assertEqual(count_of("yes", label), counts[number + 1], place)
                 outcomes += 1
         self.assertGreater(outcomes, 4)
+
+    def recorded_lines(self, header: str) -> dict[str, str]:
+        """The state and the label of each line, by its text."""
+        self.write("main.cpp", '#include <cstdlib>\n#include "raft.h"\nint main() { run(1); }\n')
+        done = self.run_program(rewrite(header, "statements").stdout, f"-I{CODE}", "recorder.o")
+        rows = (row.split("|", 1) for row in done.stderr.splitlines())
+        return {header.splitlines()[int(number) - 1]: result for number, result in rows}
+
+    def test_a_lambda_that_is_not_called_is_not_shown_as_run(self):
+        lines = self.recorded_lines("void second(auto, auto f) { f(); }\nvoid run(int n) {\n"
+                                    "second(\n[&] { ++n; },\n[&] { --n; });\n"
+                                    "second([&] { n = 0; },\n[] {});\n}")
+        self.assertEqual(lines["[&] { ++n; },"], ".|")
+        self.assertEqual(lines["[&] { --n; });"], "r|")
+        self.assertEqual(lines["second([&] { n = 0; },"], "r|lambda not called")
+
+    def test_a_stop_is_in_the_statement_that_was_running(self):
+        for body in ("std::exit([] {\nreturn 0;\n}());", "[] {\nstd::exit(0);\n}();",
+                     "if (n == 0) return 0;\nstd::exit(run(0));",
+                     "do {\n--n;\n} while (std::exit(0), true);"):
+            lines = self.recorded_lines(f"int run(int n) {{\n{body}\nreturn 1;\n}}")
+            (stopped,) = [text for text, result in lines.items() if result == "!|stopped"]
+            self.assertIn("exit", stopped)
 
     def test_other_styles(self):
         self.assert_agrees(STYLES, '#include "raft.h"\nint main() { run(); }\n')

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <optional>
 #include <system_error>
 #include <utility>
 #include <vector>
@@ -19,11 +20,14 @@
 #include "cli/console/campaign_progress.h"
 #include "cli/console/campaign_table.h"
 #include "cli/console/crash_replay.h"
+#include "cli/console/diagnosis_text.h"
 #include "cli/console/interrupt.h"
 #include "cli/console/node_choice.h"
 #include "cli/console/reader_program.h"
+#include "cli/console/run_diagnosis.h"
 #include "cli/console/shell_word.h"
 #include "cli/files/installation.h"
+#include "cli/files/player_page.h"
 #include "cli/files/whole_file.h"
 #include "invariants/report.h"
 #include "text/counted.h"
@@ -83,16 +87,22 @@ std::string comment_of(const CampaignPlan& plan, const DrawnRun& run, const Shor
                                  run.failure->what);
   text += fmt::format("# Shrunk to {} of its {} lines.", shortened.lines.size(),
                       shortened.lines_before);
-  return text +
-         (shortened.passes_on_complete ? " The complete node passes this scenario.\n" : "\n");
+  if (!shortened.passes_on_complete) return text + "\n";
+  return fmt::format("{} The {} passes this scenario.\n", text,
+                     reader_program() ? "book's program" : "complete node");
+}
+
+Diagnosis diagnose_shortened(const ShortRun& shortened, const NodeType& node) {
+  const auto scenario = parse_scenario(text_of(shortened.lines), "");
+  if (!scenario || (shortened.violation && !can_compare(node))) return {};
+  return diagnose(run_scenario(*scenario, {.node = &node, .record = false, .go_on = true}));
 }
 
 std::string report_of(const CampaignPlan& plan, const DrawnRun& run, const ShortRun& shortened,
                       const std::string& file) {
   const std::string replay = as_typed("raft run " + shell_word(file)) + options_of(*plan.node);
   if (!shortened.violation) {
-    return fmt::format("Seed {} failed.\n\n  {}\n\nTo see it again:\n  {}\n", run.seed,
-                       shortened.failure, replay);
+    return fmt::format("Seed {} failed.\n\n  {}\n", run.seed, shortened.failure);
   }
   const Violation violation =
       compared_with_book(*shortened.violation, *plan.node, text_of(shortened.lines));
@@ -101,6 +111,22 @@ std::string report_of(const CampaignPlan& plan, const DrawnRun& run, const Short
                                       .seed = run.seed,
                                       .schedule = shortened.lines,
                                       .replay = replay});
+}
+
+void print_failure(const CampaignPlan& plan, const DrawnRun& run, const ShortRun& shortened,
+                   const std::string& file, const Screen& screen) {
+  const auto [failure, difference] = diagnose_shortened(shortened, *plan.node);
+  if (!shortened.violation && failure && failure->kind == RunFailure::Kind::stall) {
+    fmt::print("\nSeed {} failed. {}", run.seed, stall_text(*failure, screen));
+  } else {
+    fmt::print("\n{}", with_installed_paths(report_of(plan, run, shortened, file)));
+  }
+  if (difference) fmt::print("\n{}", difference_text(*difference, screen));
+  const char* format = player_template().empty() ? ".svg" : ".html";
+  fmt::print("\nThe scenario is saved in {} ({}). For a replay:\n  {}{} --quiet --trace {}\n", file,
+             counted(shortened.lines.size(), "line"), as_typed("raft run " + shell_word(file)),
+             options_of(*plan.node),
+             shell_word(std::filesystem::path(file).replace_extension(format).string()));
 }
 
 ShortRun shorten_shown(const CampaignPlan& plan, const DrawnRun& run, CampaignProgress& progress) {
@@ -113,7 +139,10 @@ ShortRun shorten_shown(const CampaignPlan& plan, const DrawnRun& run, CampaignPr
     }
     return !Interrupt::requested();
   };
-  ShortRun shortened = shorten(run, *plan.node, going_on);
+  const std::optional<NodeType> books = with_books_code(*plan.node);
+  ShortRun shortened = books && books->without.empty()
+                           ? shorten_against(*books, run, *plan.node, going_on)
+                           : shorten(run, *plan.node, going_on);
   progress.clear();
   return shortened;
 }
@@ -214,10 +243,7 @@ int campaign_command(const CampaignOptions& options) {
   const auto written =
       write_file(file, comment_of(plan, run, shortened) + text_of(shortened.lines));
   if (!written) return refuse(written.error());
-  fmt::print("\n{}\n\nThe scenario is saved in {}. To draw it:\n  {}{} --quiet --trace {}\n",
-             with_installed_paths(report_of(plan, run, shortened, file)), file,
-             as_typed("raft run " + shell_word(file)), options_of(*plan.node),
-             shell_word(std::filesystem::path(file).replace_extension(".svg").string()));
+  print_failure(plan, run, shortened, file, options.screen);
   if (reader_program() && reader_program()->chapter < 4) {
     fmt::print("\nEven a correct program fails the fuzzer until chapter 4 makes it safe.\n");
   }

@@ -82,7 +82,8 @@ int tell(const Demo& demo, const DemoChoice& choice) {
                    .seed = choice.seed,
                    .trace_file = choice.trace_file,
                    .trace_all = choice.trace_all,
-                   .wait = !choice.no_wait && choice.which != "all"});
+                   .wait = !choice.no_wait && choice.which != "all",
+                   .demo = demo.tell});
   return demo.tell(telling);
 }
 

@@ -11,6 +11,7 @@
 #include "cli/console/as_typed.h"
 #include "cli/console/book_comparison.h"
 #include "cli/console/crash_replay.h"
+#include "cli/console/diagnosis_text.h"
 #include "cli/console/explore_progress.h"
 #include "cli/console/interrupt.h"
 #include "cli/console/node_choice.h"
@@ -139,6 +140,25 @@ void tell_numbers(const SearchNumbers& numbers, double time) {
                                                     std::max(time, 0.001))));
 }
 
+// The scenario expects its violation, so it passes on a program that shares the failure.
+Diagnosis diagnose_counterexample(const std::string& text, const Stage& stage) {
+  const auto books_node = with_books_code(*stage.setup().node);
+  const auto scenario = parse_scenario(text, "");
+  if (!books_node || !scenario) return {};
+  if (run_scenario(*scenario, {.node = &*books_node, .record = false}).passed()) return {};
+  return {.difference = difference_from_book(*scenario, stage.trace())};
+}
+
+void suggest_saving(const ExploreOptions& options) {
+  const auto& program = reader_program();
+  if (program && options.trace_file.empty()) {
+    fmt::print("\nFor a replay:\n  {} --trace found.html\n", program->command);
+  }
+  if (!options.output.empty()) return;
+  fmt::print("\nAdd -o found.raft to save it as a scenario{}.\n",
+             program ? "" : ", or --trace found.svg to draw it");
+}
+
 int tell_violation(const ExploreOptions& options, const Session& found, const SearchResult& result,
                    double time) {
   const Stage& stage = found.stage();
@@ -154,8 +174,9 @@ int tell_violation(const ExploreOptions& options, const Session& found, const Se
       return refuse(written.error());
     }
   }
+  const Diagnosis diagnosis = diagnose_counterexample(text, stage);
   if (!options.trace_file.empty()) {
-    const auto written = write_trace_file(options.trace_file, stage.trace());
+    const auto written = write_trace_file(options.trace_file, stage.trace(), diagnosis);
     if (!written) return refuse(written.error());
   }
   const std::vector<std::string_view> lines = lines_of(text);
@@ -173,9 +194,10 @@ int tell_violation(const ExploreOptions& options, const Session& found, const Se
                                           counted(result.way.size(), "move", "moves"));
   fmt::print("{}\n", red(options.screen, verdict));
   tell_numbers(result.numbers, time);
-  if (options.output.empty()) {
-    fmt::print("\nAdd -o found.raft to save it as a scenario, or --trace found.svg to draw it.\n");
+  if (diagnosis.difference) {
+    fmt::print("\n{}", difference_text(*diagnosis.difference, options.screen));
   }
+  suggest_saving(options);
   return exit_failed;
 }
 

@@ -12,10 +12,11 @@
 #include "cli/console/crash_replay.h"
 #include "cli/console/interrupt.h"
 #include "cli/console/reader_program.h"
+#include "cli/console/run_diagnosis.h"
 #include "cli/console/run_table.h"
 #include "cli/console/run_verdict.h"
 #include "cli/console/seed_runs.h"
-#include "cli/console/step_text.h"
+#include "cli/console/why.h"
 #include "cli/files/installation.h"
 #include "cli/files/scenario_files.h"
 #include "cli/files/trace_file.h"
@@ -44,7 +45,7 @@ struct RunOptions {
   std::optional<std::uint64_t> seed = {};  // none: the scenario's own
   std::uint64_t seeds = 0;                 // so many, from `seed` or 1 on; 0: only one
   std::string trace_file = {};
-  std::optional<TimeWindow> why = {};
+  std::optional<WhyRequest> why = {};
   RunStyle style = RunStyle::automatic;
   Screen screen = {};
 };
@@ -122,22 +123,27 @@ int exit_code_of(const ScenarioRun& run) {
 }
 
 // Saves the run in which the reader's code crashed, or else gives the command that does.
-CrashReplay replay_on_crash(const NodeType* node, const RunInvocation& asked,
-                            const RunOptions& options) {
-  return CrashReplay([node, &asked, &options](const Trace* trace) {
+CrashReplay replay_on_crash(const Scenario& scenario, const NodeType* node,
+                            const RunInvocation& asked, const RunOptions& options) {
+  return CrashReplay([&scenario, node, &asked, &options](const Trace* trace) {
     if (trace == nullptr) return fmt::format("The scenario was {}.\n", asked.file);
     if (options.why) {
-      const auto text = steps_text(*trace, *options.why, options.screen);
+      const auto text = why_text(*options.why, scenario, *trace, /*crashed=*/true, options.screen);
       fmt::print("{}\n", text ? *text : text.error());
     }
-    if (!asked.trace_file.empty()) return save_crash_replay(asked.trace_file, trace);
-    return fmt::format("For a replay up to that step:\n  {} --trace crash.html\n",
-                       replay_command({.node = node, .seed = trace->header.seed}, asked));
+    std::string replay = save_crash_replay(asked.trace_file, trace);
+    if (asked.trace_file.empty()) {
+      replay = fmt::format("For a replay up to that step:\n  {} --trace crash.html\n",
+                           replay_command({.node = node, .seed = trace->header.seed}, asked));
+    }
+    const auto difference = difference_from_book(scenario, *trace, /*crashed=*/true);
+    const std::string report = report_difference_before_crash(asked.trace_file, *trace, difference);
+    return options.why ? replay : replay + report;
   });
 }
 
 // The report of a failure would push the steps off the screen, so this prints only the verdict.
-int explain_steps(const ScenarioRun& run, const std::string& file, TimeWindow time,
+int explain_steps(const ScenarioRun& run, const std::string& file, const WhyRequest& why,
                   const Screen& screen) {
   const Trace& trace = run.stage().trace();
   if (trace.steps.empty()) {
@@ -146,7 +152,7 @@ int explain_steps(const ScenarioRun& run, const std::string& file, TimeWindow ti
                     "choose a plain node, as in --node plain-safety",
                     file, trace.header.node.name));
   }
-  const auto text = steps_text(trace, time, screen);
+  const auto text = why_text(why, run.scenario(), trace, /*crashed=*/false, screen);
   if (!text) return refuse(text.error());
   fmt::print("{}\n", *text);
   tell_verdict_line(run, file, screen);
@@ -160,7 +166,7 @@ int explain_steps(const ScenarioRun& run, const std::string& file, TimeWindow ti
 int run_with_seeds(const Scenario& scenario, const NodeType* node, const RunInvocation& asked,
                    const RunOptions& options) {
   const SeedRuns runs = [&] {
-    const CrashReplay on_crash = replay_on_crash(node, asked, options);
+    const CrashReplay on_crash = replay_on_crash(scenario, node, asked, options);
     return run_seeds(scenario, node, options.seed.value_or(1), options.seeds, options.screen);
   }();
   if (runs.first_bad || !runs.interrupted) tell_verdict(runs, asked, options.screen);
@@ -200,9 +206,9 @@ std::vector<ScenarioFile> read_scenarios(const std::vector<std::string>& paths,
 }
 
 // Runs one scenario and tells of it; where it cannot be run, why. Returns the exit code.
-int run_one(ScenarioFile input, const RunOptions& options, RunStyle style) {
+int run_one(const ScenarioFile& input, const RunOptions& options, RunStyle style) {
   const std::string& file = input.path;
-  auto& scenario = input.scenario;
+  const auto& scenario = input.scenario;
   if (!scenario) return refuse_with_place(scenario.error());
   if (scenario->statements.empty()) {
     warn(scenario->file + ": the scenario has no actions or expectations, so it tests nothing");
@@ -220,25 +226,26 @@ int run_one(ScenarioFile input, const RunOptions& options, RunStyle style) {
   const bool record = style != RunStyle::quiet || !options.trace_file.empty() || options.why;
   remove_old_replay(options.trace_file);
   const ScenarioRun run = [&] {
-    const CrashReplay on_crash = replay_on_crash(*node, asked, options);
-    return run_scenario(*std::move(scenario), {.node = *node,
-                                               .seed = options.seed,
-                                               .record = record,
-                                               .go_on = *node || reader_program()});
+    const CrashReplay on_crash = replay_on_crash(*scenario, *node, asked, options);
+    return run_scenario(*scenario, {.node = *node,
+                                    .seed = options.seed,
+                                    .record = record,
+                                    .go_on = *node || reader_program()});
   }();
   std::optional<Trace> relabeled;
   if (reader_program() && !run.passed() && is_book_scenario(file)) {
     relabeled = with_notes_as_expectations(run.stage().trace());
   }
   const Trace& trace = relabeled ? *relabeled : run.stage().trace();
+  const Diagnosis diagnosis = diagnose(run);
   if (!options.trace_file.empty()) {
-    const auto written = write_trace_file(options.trace_file, trace);
+    const auto written = write_trace_file(options.trace_file, trace, diagnosis);
     if (!written) return refuse(written.error());
     if (!written->empty()) fmt::print("{}{}\n", options.trace_file, *written);
   }
   show(trace, style, options.screen);
   if (options.why) return explain_steps(run, file, *options.why, options.screen);
-  tell_verdict(run, asked, options.screen);
+  tell_verdict(run, asked, options.screen, diagnosis);
   return exit_code_of(run);
 }
 
@@ -246,8 +253,8 @@ int run_one(ScenarioFile input, const RunOptions& options, RunStyle style) {
 int run_all_with_seeds(const std::vector<std::string>& files, const RunOptions& options) {
   const Interrupt interrupt;
   Verdicts verdicts;
-  for (ScenarioFile& file : read_scenarios(files, options.node)) {
-    const int code = run_one(std::move(file), options, RunStyle::quiet);
+  for (const ScenarioFile& file : read_scenarios(files, options.node)) {
+    const int code = run_one(file, options, RunStyle::quiet);
     if (code == exit_interrupted) return code;
     verdicts.add(code);
   }
@@ -266,7 +273,10 @@ int run_command(const RunOptions& options) {
   if (options.why && (several || options.seeds > 0)) {
     return refuse("--why explains one run; pass only one scenario, without --seeds");
   }
-  if (options.why) record_steps = true;
+  if (options.why) {
+    if (const auto checked = check_why(*options.why); !checked) return refuse(checked.error());
+    record_steps = true;
+  }
   if (options.seeds > 0) return run_all_with_seeds(*files, options);
   if (!options.trace_file.empty()) {
     if (several) return refuse("--trace writes one file; pass only one scenario");
@@ -278,8 +288,8 @@ int run_command(const RunOptions& options) {
   if (style == RunStyle::automatic && (several || options.why)) style = RunStyle::quiet;
 
   Verdicts verdicts;
-  for (ScenarioFile& file : read_scenarios(*files, options.node)) {
-    verdicts.add(run_one(std::move(file), options, style));
+  for (const ScenarioFile& file : read_scenarios(*files, options.node)) {
+    verdicts.add(run_one(file, options, style));
   }
   if (several) tell_summary(verdicts, options.screen);
   return verdicts.exit_code();
@@ -343,16 +353,19 @@ void add_styles(CLI::App& command, RunStyle& style) {
   add("-q,--quiet", RunStyle::quiet, "Show only the verdict (default for several scenarios)");
 }
 
-void add_why(CLI::App& command, std::optional<TimeWindow>& why) {
+void add_why(CLI::App& command, std::optional<WhyRequest>& why) {
   const auto read = [&why](const CLI::results_t& words) {
-    why = parse_time_window(words.back());
-    if (why) return true;
+    why = WhyRequest{parse_time_window(words.back())};
+    if (why->time || words.back() == "difference") return true;
     throw CLI::ValidationError(
-        fmt::format("--why: '{}' is not a time; write one such as 74ms or 1.2s", words.back()));
+        fmt::format("--why: '{}' is not a time; write one such as 74ms or 1.2s, or 'difference'",
+                    words.back()));
   };
   command
       .add_option("--why", CLI::callback_t(read),
-                  "Show the code that ran at this time, such as 74ms\n(plain nodes only)")
+                  "Show the code that ran at this time, such as 74ms\n"
+                  "(plain nodes only); 'difference' is the first step\n"
+                  "in which your program differs from the book's")
       ->type_name("TIME");
 }
 

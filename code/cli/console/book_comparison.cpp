@@ -17,14 +17,29 @@ std::string violated_in(const ScenarioRun& run) {
   return violation ? violation->invariant : "";
 }
 
-bool includes_lines(const std::vector<Diagnostic>& all, const std::vector<Diagnostic>& some) {
-  return std::ranges::all_of(some, [&](const Diagnostic& one) {
-    return std::ranges::count(all, one.line, &Diagnostic::line) > 0;
-  });
+using SameProblem = bool (*)(const Diagnostic& yours, const Diagnostic& books);
+
+bool book_shares_failures(const ScenarioRun& run, SameProblem same) {
+  if (run.passed() || run.undecided()) return false;
+  const StageSetup& setup = run.stage().setup();
+  const std::optional<NodeType> node = with_books_code(*setup.node);
+  if (!node) return false;
+  const ScenarioRun books = run_scenario(
+      run.scenario(), {.node = &*node, .seed = setup.seed, .record = false, .go_on = true});
+  const auto is_shared = [&](const Diagnostic& yours) {
+    const auto matches = [&](const Diagnostic& other) { return same(yours, other); };
+    return std::ranges::any_of(books.failures(), matches) ||
+           std::ranges::any_of(books.passed_over(), matches);
+  };
+  const std::string violated = violated_in(run);
+  return (violated.empty() || violated == violated_in(books)) &&
+         std::ranges::all_of(run.failures(), is_shared) &&
+         std::ranges::all_of(run.passed_over(), is_shared);
 }
 
 const char* likely_reason(const NodeType& written_for, const std::string& violated) {
   const unsigned chapter = reader_program()->chapter;
+  if (!written_for.without.empty()) return "This run disables a rule.";
   if (find_liveness_demand(violated)) {
     if (chapter < 10)
       return "Pre-vote and check-quorum, which protect liveness, come in chapter 10.";
@@ -46,19 +61,27 @@ std::string note_for(const NodeType& written_for, const std::string& violated) {
 }  // namespace
 
 std::string shared_failure_note(const ScenarioRun& run) {
-  if (run.passed() || run.undecided()) return "";
-  const StageSetup& setup = run.stage().setup();
-  const std::optional<NodeType> node = with_books_code(*setup.node);
-  if (!node) return "";
-  const ScenarioRun books = run_scenario(
-      run.scenario(), {.node = &*node, .seed = setup.seed, .record = false, .go_on = true});
-  const std::string violated = violated_in(run);
-  std::vector<Diagnostic> problems = books.failures();
-  problems.insert(problems.end(), books.passed_over().begin(), books.passed_over().end());
-  const bool shared = (violated.empty() || violated == violated_in(books)) &&
-                      includes_lines(problems, run.failures()) &&
-                      includes_lines(problems, run.passed_over());
-  return shared ? note_for(*run.scenario().setup.node, violated) : "";
+  const auto same_line = [](const Diagnostic& a, const Diagnostic& b) { return a.line == b.line; };
+  if (!book_shares_failures(run, same_line)) return "";
+  const NodeType& node = *run.stage().setup().node;
+  return note_for(node.without.empty() ? *run.scenario().setup.node : node, violated_in(run));
+}
+
+bool book_fails_alike(const ScenarioRun& run) {
+  return book_shares_failures(run, [](const Diagnostic& a, const Diagnostic& b) {
+    return a.line == b.line && a.message == b.message;
+  });
+}
+
+std::optional<FirstDifference> difference_from_book(const Scenario& scenario, const Trace& yours,
+                                                    bool crashed) {
+  const NodeName& name = yours.header.node;
+  if (!can_compare(name) || yours.steps.empty()) return std::nullopt;
+  const auto node = with_books_code(**find_node_variant(name.name, name.without));
+  if (!node) return std::nullopt;
+  const ScenarioRun books =
+      run_scenario(scenario, {.node = &*node, .seed = yours.header.seed, .go_on = true});
+  return reader_program()->compare(yours, books.stage().trace(), crashed).difference;
 }
 
 Violation compared_with_book(Violation violation, const NodeType& node,

@@ -3,9 +3,11 @@
 /// A correct program can fail a run, for example before chapter 4 makes it safe. So with --mine, a
 /// failing run is repeated on the book's program of the same chapter. Not thread-safe.
 
+#include <optional>
 #include <string>
 #include <string_view>
 
+#include "cli/files/diagnosis.h"
 #include "invariants/violation.h"
 #include "scenario/scenario_run.h"
 
@@ -14,6 +16,14 @@ namespace raft {
 /// If the book's program has each of this run's failures too, returns a paragraph that says so and
 /// gives the likely reason. Otherwise, or without --mine, returns an empty string.
 std::string shared_failure_note(const ScenarioRun& run);
+
+/// Whether the book's program has each of those failures, and with the same values.
+bool book_fails_alike(const ScenarioRun& run);
+
+/// The first difference from the book's run of the scenario, with the same seed and disabled rules.
+/// Returns nothing unless can_compare() allows it.
+std::optional<FirstDifference> difference_from_book(const Scenario& scenario, const Trace& yours,
+                                                    bool crashed = false);
 
 /// The violation that `scenario_text` causes on `node`. If the book's program violates the same
 /// invariant there, that paragraph replaces the advice on what to check.

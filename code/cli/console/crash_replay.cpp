@@ -3,16 +3,39 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/console/diagnosis_text.h"
 #include "cli/console/reader_program.h"
 #include "cli/files/trace_file.h"
 
 namespace raft {
+namespace {
+
+// code/learn/mine_reports.sh replaces the text once it has examined the stack.
+RunFailure crash_at_end(const Trace& run) {
+  const auto* stop = std::get_if<trace::Stopped>(&run.events.back().what);
+  const bool loops = stop != nullptr && stop->why.ends_with("loop");
+  return {.kind = RunFailure::Kind::crash,
+          .event = run.events.size(),
+          .label = loops ? "Endless loop" : "Your code crashed",
+          .text = "Your code stopped here."};
+}
+
+}  // namespace
 
 std::string save_crash_replay(const std::string& path, const Trace* trace) {
   if (path.empty() || trace == nullptr || trace->events.empty()) return "";
-  const auto written = write_trace_file(path, *trace);
+  const auto written = write_trace_file(path, *trace, {crash_at_end(*trace)});
   if (!written) return "There is no replay: " + written.error() + "\n";
   return "Replay up to that step: " + path + *written + "\n";
+}
+
+std::string report_difference_before_crash(const std::string& path, const Trace& trace,
+                                           const std::optional<FirstDifference>& difference) {
+  if (!difference) return "";
+  std::string text = "\n" + difference_text(*difference, standard_output(ColourChoice::never));
+  if (!path.ends_with(".html")) return text;
+  const auto written = write_trace_file(path, trace, {crash_at_end(trace), difference});
+  return written ? text : text + "The replay does not show this: " + written.error() + "\n";
 }
 
 void remove_old_replay(const std::string& path) {

@@ -21,7 +21,7 @@ constexpr std::array<std::string_view, 9> plain_nodes = {
 struct ReaderState {
   std::optional<ReaderProgram> program;
   std::vector<NodeName> replaced;
-  NodeType books_node;  // of the reader's chapter, before any replacement
+  std::vector<NodeType> books_nodes;  // the reader's chapter's variants, before any replacement
 };
 
 ReaderState& reader_state() {
@@ -41,6 +41,12 @@ void announce_program(const ReaderProgram& program) {
 // Chapters 11 and 12 leave raft.h as it is.
 bool can_behave_differently(unsigned readers_chapter, unsigned chapter) {
   return readers_chapter != chapter && (chapter < last_plain_chapter || readers_chapter >= 13);
+}
+
+std::vector<NodeType> variants_of(std::string_view name) {
+  std::vector<NodeType> variants = {**find_node_type(name)};
+  for (const std::string& rule : rules_of(name)) variants.push_back(**find_node_type(name, rule));
+  return variants;
 }
 
 }  // namespace
@@ -86,7 +92,7 @@ std::expected<void, std::string> use_reader_program(const NodeType& node) {
                     node.without.front()));
   }
   std::vector<NodeName>& replaced = reader_state().replaced;
-  if (replaced.empty()) reader_state().books_node = **find_node_type(default_node_name());
+  if (replaced.empty()) reader_state().books_nodes = variants_of(default_node_name());
   replace_node_type(replacement);
 
   if (replaced.empty()) announce_program(*program);
@@ -108,11 +114,17 @@ bool runs_reader_program(const NodeName& node) {
 }
 
 std::optional<NodeType> with_books_code(const NodeType& node) {
-  if (!runs_reader_program(node) || !node.without.empty()) return std::nullopt;
+  const std::vector<NodeType>& variants = reader_state().books_nodes;
+  const auto books = std::ranges::find(variants, node.without, &NodeType::without);
+  if (!runs_reader_program(node) || books == variants.end()) return std::nullopt;
   NodeType type = node;
-  type.make = reader_state().books_node.make;
-  if (type.make_whole != nullptr) type.make_whole = reader_state().books_node.make_whole;
+  type.make = books->make;
+  if (type.make_whole != nullptr) type.make_whole = books->make_whole;
   return type;
+}
+
+bool can_compare(const NodeName& node) {
+  return runs_reader_program(node) && reader_program()->compare != nullptr;
 }
 
 std::string mine_option() {

@@ -8,9 +8,11 @@
 
 #include "cli/console/as_typed.h"
 #include "cli/console/book_comparison.h"
+#include "cli/console/diagnosis_text.h"
 #include "cli/console/muted_output.h"
 #include "cli/console/node_choice.h"
 #include "cli/console/reader_program.h"
+#include "cli/console/run_diagnosis.h"
 #include "cli/console/shell_word.h"
 #include "cli/files/installation.h"
 #include "invariants/report.h"
@@ -56,7 +58,25 @@ std::vector<std::string> reports_of(const ScenarioRun& run, const ReportContext&
   return what_was_wrong(run, context);
 }
 
-void tell_what_was_wrong(const ScenarioRun& run, const RunInvocation& asked, const Screen& screen) {
+void print_stall(const ScenarioRun& run, const RunFailure& stall, const Screen& screen) {
+  fmt::print("\n{}", stall_text(stall, screen));
+  const std::vector<std::string> lines = shrink_stalled_run(run);
+  if (lines.empty() || lines.size() > most_schedule_lines) return;
+  fmt::print("\nShortest failing scenario found:\n  {}\n", fmt::join(lines, "\n  "));
+}
+
+void print_difference(const FirstDifference& difference, const ReportContext& context,
+                      const Screen& screen) {
+  fmt::print("\n{}", difference_text(difference, screen));
+  if (context.trace.ends_with(".html")) {
+    fmt::print("\nThe replay opens at that step: {}\n", context.trace);
+  } else {
+    fmt::print("\nFor a replay that opens at that step:\n  {} --trace run.html\n", context.replay);
+  }
+}
+
+void tell_what_was_wrong(const ScenarioRun& run, const RunInvocation& asked, const Screen& screen,
+                         const Diagnosis& diagnosis) {
   const StageSetup& setup = run.stage().setup();
   const ReportContext context{.run = asked.file,
                               .node = *setup.node,
@@ -72,7 +92,10 @@ void tell_what_was_wrong(const ScenarioRun& run, const RunInvocation& asked, con
     reports.back().pop_back();  // its newline
   }
   for (const std::string& report : reports) fmt::print("\n{}\n", with_installed_paths(report));
+  const auto& [failure, difference] = diagnosis;
+  if (failure && failure->kind == RunFailure::Kind::stall) print_stall(run, *failure, screen);
   if (!note.empty()) fmt::print("\n{}", fitted(screen, note));
+  if (difference) print_difference(*difference, context, screen);
 }
 
 std::string news_of(const SeedRuns& runs) {
@@ -98,15 +121,16 @@ void tell_verdict_line(const ScenarioRun& run, const std::string& file, const Sc
   tell_bad(run, file, bad_news(run), screen);
 }
 
-void tell_verdict(const ScenarioRun& run, const RunInvocation& asked, const Screen& screen) {
+void tell_verdict(const ScenarioRun& run, const RunInvocation& asked, const Screen& screen,
+                  const Diagnosis& diagnosis) {
   tell_verdict_line(run, asked.file, screen);
-  if (!run.passed()) tell_what_was_wrong(run, asked, screen);
+  if (!run.passed()) tell_what_was_wrong(run, asked, screen, diagnosis);
 }
 
 void tell_verdict(const SeedRuns& runs, const RunInvocation& asked, const Screen& screen) {
   if (!runs.first_bad) return tell_good(asked.file, news_of(runs), screen);
   tell_bad(*runs.first_bad, asked.file, news_of(runs), screen);
-  tell_what_was_wrong(*runs.first_bad, asked, screen);
+  tell_what_was_wrong(*runs.first_bad, asked, screen, diagnose(*runs.first_bad));
   if (!broke(*runs.first_bad)) {
     fmt::print("\nTo see it: {}\n", replay_command(runs.first_bad->stage().setup(), asked));
   }

@@ -6,6 +6,7 @@
 
 #include "cli/console/screen.h"
 #include "cli/console/seed_runs.h"
+#include "cli/files/diagnosis.h"
 #include "scenario/scenario_run.h"
 
 namespace raft {
@@ -24,7 +25,8 @@ std::string replay_command(const StageSetup& setup, const RunInvocation& asked);
 /// Prints one line, which starts with ok, FAILED or UNKNOWN.
 void tell_verdict_line(const ScenarioRun& run, const std::string& file, const Screen& screen);
 /// Prints that line, and under it a report of each failure.
-void tell_verdict(const ScenarioRun& run, const RunInvocation& asked, const Screen& screen);
+void tell_verdict(const ScenarioRun& run, const RunInvocation& asked, const Screen& screen,
+                  const Diagnosis& diagnosis = {});
 void tell_verdict(const SeedRuns& runs, const RunInvocation& asked, const Screen& screen);
 
 }  // namespace raft

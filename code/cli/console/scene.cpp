@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "cli/console/crash_replay.h"
+#include "cli/console/demo_comparison.h"
+#include "cli/console/diagnosis_text.h"
 #include "cli/console/enter_key.h"
 #include "cli/console/exit_code.h"
 #include "cli/console/reader_program.h"
@@ -120,19 +122,31 @@ void Scene::report(const StepFailed& failure) {
   if (!failure.stage) return print_verdict("FAILED", /*good=*/false, text);
 
   const Stage& stage = *failure.stage;
+  Diagnosis diagnosis{.difference =
+                          difference_in_demo(tell_.options(), stage.trace(), /*crashed=*/false)};
   if (const auto& violation = stage.violation()) {
     text = violation->invariant + " is violated.";
     for (const std::string& fact : violation->facts) text += " " + fact;
+  } else {
+    diagnosis.failure = RunFailure{.event = stage.trace().events.size(),
+                                   .label = "Expectation not met",
+                                   .text = "The demo expected: " + failure.expected + "."};
   }
   fmt::print("\nThe run of {} ends here:\n{}", whose_code(stage.trace()),
              server_table(stage, scene_screen(tell_)));
   print_verdict("FAILED", /*good=*/false, text);
-  finish_run(stage.trace(), "FAILED: " + text, /*failed=*/true);
+  finish_run(stage.trace(), "FAILED: " + text, /*failed=*/true, diagnosis);
+  if (!diagnosis.difference) return;
+  fmt::print("\n{}", difference_text(*diagnosis.difference, scene_screen(tell_)));
 }
 
 std::string Scene::save_crash(const Trace* trace) {
   if (tell_.options().trace_file.empty()) return "For a replay, add --trace crash.html\n";
-  return save_crash_replay(next_replay_path(/*failed=*/true), trace);
+  if (trace == nullptr) return "";
+  const std::string path = next_replay_path(/*failed=*/true);
+  const std::string replay = save_crash_replay(path, trace);
+  const auto difference = difference_in_demo(tell_.options(), *trace, /*crashed=*/true);
+  return replay + report_difference_before_crash(path, *trace, difference);
 }
 
 void Scene::print_verdict(std::string_view word, bool good, std::string_view text) {
@@ -142,11 +156,12 @@ void Scene::print_verdict(std::string_view word, bool good, std::string_view tex
                            screen.width));
 }
 
-void Scene::finish_run(const Trace& trace, const std::string& caption, bool failed) {
+void Scene::finish_run(const Trace& trace, const std::string& caption, bool failed,
+                       const Diagnosis& diagnosis) {
   std::string line;
   const std::string path = trace.events.empty() ? "" : next_replay_path(failed);
   if (!path.empty()) {
-    const auto left_out = write_trace_file(path, replay_of(trace, title_, caption));
+    const auto left_out = write_trace_file(path, replay_of(trace, title_, caption), diagnosis);
     if (!left_out) throw ReplayNotSaved{left_out.error()};
     line = reader_program() ? fmt::format("Replay of {}: ", whose_code(trace)) : "Replay: ";
     line += path + (left_out->empty() ? "" : " (milestones only)");

@@ -13,6 +13,7 @@
 #include "cli/console/demo_steps.h"
 #include "cli/console/demo_tables.h"
 #include "cli/console/telling.h"
+#include "cli/files/diagnosis.h"
 
 namespace raft::demo {
 
@@ -55,7 +56,8 @@ class Scene {
 
  private:
   void print_verdict(std::string_view word, bool good, std::string_view text);
-  void finish_run(const Trace& trace, const std::string& caption, bool failed);
+  void finish_run(const Trace& trace, const std::string& caption, bool failed,
+                  const Diagnosis& diagnosis = {});
   std::string next_replay_path(bool failed);
 
   Telling& tell_;

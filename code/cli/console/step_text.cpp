@@ -126,6 +126,10 @@ std::string nearest_steps_text(const Trace& trace, VirtualTime time) {
   return text;
 }
 
+std::string step_legend(const Screen& screen) {
+  return dim(screen, "yes, no: the outcome of an if   -: did not run   off: disabled rule") + "\n";
+}
+
 }  // namespace
 
 std::optional<TimeWindow> parse_time_window(std::string_view text) {
@@ -158,9 +162,12 @@ std::expected<std::string, std::string> steps_text(const Trace& trace, TimeWindo
     if (wanted) text += one_step_text(trace, i, events[i], screen);
   }
   if (text.empty()) return std::unexpected(nearest_steps_text(trace, window.begin));
-  constexpr std::string_view key =
-      "yes, no: the outcome of an if   -: did not run   off: disabled rule";
-  return text.append(dim(screen, key)).append("\n");
+  return text + step_legend(screen);
+}
+
+std::string step_text(const Trace& trace, std::size_t position, const Screen& screen) {
+  return one_step_text(trace, position, events_by_step(trace)[position], screen) +
+         step_legend(screen);
 }
 
 }  // namespace raft

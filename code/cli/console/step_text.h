@@ -2,6 +2,7 @@
 /// @file
 /// Recorded steps as text, for `raft run --why`.
 
+#include <cstddef>
 #include <expected>
 #include <optional>
 #include <string>
@@ -26,5 +27,8 @@ std::optional<TimeWindow> parse_time_window(std::string_view text);
 /// there is none, the error names the nearest steps.
 std::expected<std::string, std::string> steps_text(const Trace& trace, TimeWindow window,
                                                    const Screen& screen);
+
+/// The same for one step, by its position in the trace.
+std::string step_text(const Trace& trace, std::size_t position, const Screen& screen);
 
 }  // namespace raft

@@ -18,6 +18,8 @@
 
 namespace raft {
 
+class Telling;
+
 /// How a demo is wanted.
 struct DemoOptions {
   Screen screen = {};
@@ -25,6 +27,7 @@ struct DemoOptions {
   std::string trace_file = {};             ///< where end() writes the trace
   bool trace_all = false;                  ///< scenes save their other runs beside that file
   bool wait = false;                       ///< scenes wait for Enter, if a person can press it
+  int (*demo)(Telling&) = nullptr;         ///< to repeat on the book's code, if the reader's fails
 };
 
 /// The voice of a demo. Everything goes to standard output, in lines that fit the screen.

@@ -43,7 +43,8 @@ std::string content_of_place(std::string_view place, const Trace& trace) {
 
 }  // namespace
 
-std::expected<std::string, std::string> player_page(const Trace& trace) {
+std::expected<std::string, std::string> player_page(const Trace& trace,
+                                                    std::string_view diagnosis) {
   std::string_view rest = player_template();
   if (rest.empty()) {
     return std::unexpected(
@@ -51,12 +52,13 @@ std::expected<std::string, std::string> player_page(const Trace& trace) {
         "package esbuild and build again");
   }
   std::string page;
-  for (const std::string_view place : {"title", "title", "meta", "sentences", "trace", "steps"}) {
+  for (const std::string_view place :
+       {"title", "title", "meta", "sentences", "trace", "steps", "diagnosis"}) {
     const std::string mark = fmt::format("{{{{{}}}}}", place);
     const std::size_t at = rest.find(mark);
     if (at == std::string_view::npos) continue;
     page += rest.substr(0, at);
-    page += content_of_place(place, trace);
+    page += place == "diagnosis" ? as_script_data(diagnosis) : content_of_place(place, trace);
     rest.remove_prefix(at + mark.size());
   }
   return page.append(rest);

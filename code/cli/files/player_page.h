@@ -12,11 +12,14 @@
 
 namespace raft {
 
-/// The page without a trace: HTML with the places {{title}}, {{meta}}, {{sentences}}, {{trace}} and
-/// {{steps}}. Empty if the program was built without it, because esbuild was missing.
+/// The page without a trace: HTML with the places {{title}}, {{meta}}, {{sentences}}, {{trace}},
+/// {{steps}} and {{diagnosis}}. Empty if the program was built without it, because esbuild was
+/// missing.
 std::string_view player_template();
 
 /// The page that plays `trace`. The error is a sentence that says how to get the player.
-std::expected<std::string, std::string> player_page(const Trace& trace);
+/// @param diagnosis  the result of diagnosis_json()
+std::expected<std::string, std::string> player_page(const Trace& trace,
+                                                    std::string_view diagnosis = "null");
 
 }  // namespace raft

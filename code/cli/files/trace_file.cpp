@@ -37,8 +37,8 @@ std::expected<void, std::string> prepare_trace_file(const std::string& path) {
 
 namespace {
 
-std::expected<std::string, std::string> write_in_format(const std::string& path,
-                                                        const Trace& trace) {
+std::expected<std::string, std::string> write_in_format(const std::string& path, const Trace& trace,
+                                                        const Diagnosis& diagnosis) {
   constexpr std::size_t most_drawn = 1000;
   if (const auto checked = check_trace_file(path); !checked) {
     return std::unexpected(checked.error());
@@ -48,7 +48,7 @@ std::expected<std::string, std::string> write_in_format(const std::string& path,
   if (path.ends_with(".jsonl")) {
     written = write_file(path, to_json_lines(trace));
   } else if (path.ends_with(".html")) {
-    const auto page = player_page(trace);
+    const auto page = player_page(trace, diagnosis_json(diagnosis));
     written = page ? write_file(path, *page) : std::unexpected(page.error());
   } else if (path.ends_with(".txt")) {
     written = write_file(path, transcript(trace));
@@ -65,11 +65,12 @@ std::expected<std::string, std::string> write_in_format(const std::string& path,
 }  // namespace
 
 std::expected<std::string, std::string> write_trace_file(const std::string& path,
-                                                         const Trace& trace) {
-  if (!runs_reader_program(trace.header.node)) return write_in_format(path, trace);
+                                                         const Trace& trace,
+                                                         const Diagnosis& diagnosis) {
+  if (!runs_reader_program(trace.header.node)) return write_in_format(path, trace, diagnosis);
   Trace labeled = trace;
   labeled.header.title += trace.header.title.empty() ? "Your code" : " (your code)";
-  return write_in_format(path, labeled);
+  return write_in_format(path, labeled, diagnosis);
 }
 
 }  // namespace raft

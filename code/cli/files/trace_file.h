@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/files/diagnosis.h"
 #include "trace/event.h"
 
 namespace raft {
@@ -21,9 +22,10 @@ std::expected<void, std::string> prepare_trace_file(const std::string& path);
 /// Writes the trace, whole or not at all: .html as a player, .svg as a space-time diagram, .jsonl
 /// as JSON Lines, .txt as a transcript. A diagram of so many events that nobody could follow them
 /// shows the milestones only. The error is a sentence that names the file; the value says in
-/// brackets what was left out, if anything.
+/// brackets what was left out, if anything. Only a player shows the diagnosis.
 std::expected<std::string, std::string> write_trace_file(const std::string& path,
-                                                         const Trace& trace);
+                                                         const Trace& trace,
+                                                         const Diagnosis& diagnosis = {});
 
 /// Reads a trace in JSON Lines; "-" is standard input. The error begins with file, line
 /// and column, or says that there is no such file; refuse_with_place() shows it.

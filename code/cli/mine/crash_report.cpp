@@ -55,7 +55,9 @@ void report_crash(int number) {
     const char* why = number == SIGXCPU ? "your code is in an endless loop" : "your code crashed";
     write_report(describe_crashed_step(plain_host::abort_step(why), context));
   }
-  if (CrashReplay::current != nullptr) write_report((*CrashReplay::current)(context.trace));
+  // The handler may run the book's program, whose steps don't belong in this trace.
+  const Trace* trace = std::exchange(StepScope::current, {}).trace;
+  if (CrashReplay::current != nullptr) write_report((*CrashReplay::current)(trace));
 }
 
 void die_of_first_signal(int /*number*/) {

@@ -18,6 +18,8 @@ if(CCACHE) # so that changing between two folders compiles neither again
 endif()
 
 cli_piece(mine-startup mine/crash_report.cpp mine/startup.cpp mine/watchdog.cpp
+  mine/changed_lines.cpp mine/divergence.cpp mine/first_difference.cpp mine/function_diff.cpp
+  mine/source_statements.cpp mine/step_comparison.cpp
   ${PROJECT_SOURCE_DIR}/exercises/tutor/crash_handler.cpp)
 include_switchable_plain_raft(raft-mine-startup)
 

@@ -5,10 +5,12 @@
 #include <cstddef>
 #include <cstdio>
 #include <cstdlib>
+#include <string>
 #include <utility>
 
 #include "cli/console/reader_program.h"
 #include "cli/mine/crash_report.h"
+#include "cli/mine/first_difference.h"
 #include "cli/mine/version.h"
 #include "cli/mine/watchdog.h"
 #include "cli/processes/die_with_parent.h"
@@ -60,6 +62,11 @@ const char* environment(const char* name, const char* otherwise) {
   return value != nullptr ? value : otherwise;
 }
 
+RunComparison compare_with_book(const Trace& yours, const Trace& books, bool crashed) {
+  static BookSource source(environment("RAFT_MINE_BOOK", ""));
+  return compare_runs(yours, books, crashed, version().chapter, source);
+}
+
 [[gnu::constructor]] void register_readers_program() {
   die_with_parent();
   // A crash must not lose the reader's debug prints.
@@ -67,10 +74,14 @@ const char* environment(const char* name, const char* otherwise) {
   start_watchdog();
   record_steps = true;  // any run may crash, and the report names the step
   if (const char* path = std::getenv("RAFT_MINE_CRASH_FILE")) install_crash_report(path);
+  const std::string why_not_compared = environment("RAFT_MINE_NO_COMPARISON", "");
   set_reader_program({.chapter = version().chapter,
                       .folder = environment("RAFT_MINE_FOLDER", "your folder"),
                       .option = environment("RAFT_MINE_OPTION", "--mine"),
-                      .set_factories = use_readers_code});
+                      .set_factories = use_readers_code,
+                      .compare = why_not_compared.empty() ? compare_with_book : nullptr,
+                      .why_not_compared = why_not_compared,
+                      .command = environment("RAFT_MINE_COMMAND", "")});
 }
 
 }  // namespace

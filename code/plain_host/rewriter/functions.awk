@@ -33,7 +33,8 @@ function mark_function(name, start, parameters, body,    last, text, number) {
   print "inline constexpr ::raft::marks::Function function_" functions "{" \
     quoted(ENVIRON["NAME"]) ", " quoted(name) ", " first_line ", " pairs ", " \
     (is_lookup(start, parameters) ? "true" : "false") ", " \
-    (sites == "" ? "{}" : "sites_" functions) ", R\"raft_source(" text ")raft_source\"};"
+    (sites == "" ? "{}" : "sites_" functions) ", R\"raft_source(" text ")raft_source\"" \
+    (locates_crashes() ? ", true" : "") "};"
 }
 
 # Continues a declaration after its parameters. Returns its last token.

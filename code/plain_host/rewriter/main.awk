@@ -9,6 +9,7 @@
 #   MARKS         "blocks", or "statements" to locate a crash too, or "none"
 #   RULE_NUMBERS  for the book: the names of all rules, in the order of their numbers
 #   RULES         for a reader: the file to which the names of the rules are appended
+#   HEADERS       for a reader: the path of each file that may define a macro, one per line
 #
 # Exits with 3 if it cannot follow the code. A reader's header never fails with MARKS=none.
 
@@ -27,9 +28,20 @@ function quoted(text,    result) {
   return "\"" result text "\""
 }
 
-# Only the folder's own *.h files are copied, so other includes must point at the originals.
-function with_absolute_include(text,    folder, start) {
-  if (text !~ /^ *# *include *"/ || text ~ "\"[^/\"]*[.]h\"" || text ~ "\"/") return text
+function leaves_folder(path,    parts, size, depth, i) {
+  depth = count(ENVIRON["NAME"], "/")
+  size = split(path, parts, "/")
+  for (i = 1; i < size && depth >= 0; i++) {
+    if (parts[i] != ".") depth += parts[i] == ".." ? -1 : 1
+  }
+  return depth < 0
+}
+
+# Only the files in the reader's folder are copied, so other includes must point at the originals.
+function with_absolute_include(text,    parts, folder, start) {
+  if (text !~ /^[ \t]*#[ \t]*include[ \t]*"/) return text
+  split(text, parts, "\"")
+  if (!leaves_folder(parts[2])) return text
   folder = ENVIRON["SOURCE"]
   sub("[^/]*$", "", folder)
   start = index(text, "\"")
@@ -66,6 +78,7 @@ END {
   find_rules()
   if (ENVIRON["MARKS"] != "none" && (rules > 0 || !is_support_file())) {
     tokenize()
+    collect_macros()
     mark_functions()
     apply_insertions()
   }

@@ -20,14 +20,17 @@ function closing(i, bracket) {
   return partner[i]
 }
 
+function exit_mark_code(mark) {
+  return "const ::raft::marks::ExitMark raft_exit_mark{" descriptor ", ::raft::marks::" mark "}; "
+}
+
 function mark_body(body) {
+  reject_fragments(body, partner[body])
   sites = ""
   pairs = 0
   current_mark = new_mark()
   after[body] = mark_code(current_mark)
-  if (locates_crashes()) {
-    after[body] = after[body] "const ::raft::marks::ExitMark raft_exit_mark{" descriptor "}; "
-  }
+  if (locates_crashes()) after[body] = after[body] exit_mark_code("function_exit")
   block(body)
 }
 
@@ -53,43 +56,45 @@ function begin_statement(i,    number, skipped) {
   return current_mark
 }
 
-function statement(start,    i, mark, jumps_before) {
+# A bare statement is the body of a branch or a loop, without braces.
+function statement(start, is_bare,    i, mark, jumps_before) {
   for (i = start; token[i] == "[" && token[i + 1] == "["; ) i = partner[i] + 1 # attributes
   if (token[i] == ";") return i
   if (token[i] == "{") return block(i)
-  if (token[i] == "case" || (is_word(i) && token[i + 1] == ":")) return labeled_statement(i)
+  if (token[i] == "case" || (is_word(i) && token[i + 1] == ":")) return labeled_statement(i, is_bare)
+  if (token[i] == "else") fail(line_of[i], "a macro or an #if hides the if of this else")
 
   mark = begin_statement(start)
   jumps_before = jumps
   if (token[i] == "if") i = if_statement(i, mark)
   else if (token[i] == "for" || token[i] == "while") i = loop_statement(i, mark)
   else if (token[i] == "do") i = do_statement(i, mark)
-  else if (token[i] == "switch") i = statement(header(i, i + 1, mark) + 1)
+  else if (token[i] == "switch") i = statement(header(i, i + 1, mark) + 1, 1)
   else if (token[i] == "try") i = try_statement(i)
-  else i = simple_statement(i, mark)
+  else i = simple_statement(i, mark, is_bare)
   current_mark = (jumps == jumps_before) ? mark : -1
   return i
 }
 
-function labeled_statement(i) {
+function labeled_statement(i, is_bare) {
   while (i < tokens && token[i] != ":") i++
   current_mark = -1
-  return token[i + 1] == "}" ? i : statement(i + 1)
+  return token[i + 1] == "}" ? i : statement(i + 1, is_bare)
 }
 
 # A keyword and its parentheses.
 function header(start, parenthesis, mark,    last) {
   last = closing(parenthesis, "(")
-  add_site("statement", start, mark_lambdas(parenthesis, last), mark)
+  mark_expression(start, last, mark)
   return last
 }
 
 # The body of a branch or a loop, which gets braces and begins with `mark`.
 function substatement(start, mark, ending,    last) {
-  if (token[start] in is_statement_macro) fail(line_of[start], "this macro needs braces around it")
+  if (start in follows_directive) fail(line_of[start], "this statement needs braces around it")
   after[start - 1] = after[start - 1] " {" mark_code(mark)
   current_mark = mark
-  last = statement(start)
+  last = statement(start, 1)
   after[last] = after[last] ending " }"
   return last
 }
@@ -116,9 +121,12 @@ function loop_statement(start, mark,    i) {
   return loop_body(start, i + 1, locates_crashes() ? mark_code(mark) : "")
 }
 
-function do_statement(start, mark) {
+function do_statement(start, mark,    test, last) {
   add_site("statement", start, start, mark)
-  return closing(loop_body(start, start + 1, "") + 2, "(") + 1
+  test = new_mark()
+  last = loop_body(start, start + 1, mark_code(test))
+  add_site("condition", last + 1, last + 1, test)
+  return closing(last + 2, "(") + 1
 }
 
 function try_statement(start,    i) {
@@ -128,7 +136,7 @@ function try_statement(start,    i) {
   return i
 }
 
-function simple_statement(start, mark,    i) {
+function simple_statement(start, mark, is_bare,    i) {
   if (token[start] ~ /^(return|break|continue|goto|throw)$/) {
     jumps++
   } else if (token[start] ~ /^[A-Z]/ && token[start + 1] == "(") {
@@ -139,8 +147,9 @@ function simple_statement(start, mark,    i) {
     if (i > tokens || token[i] == "}") fail(line_of[start], "this statement has no semicolon")
     if (i in partner) i = partner[i]
   }
+  if (is_bare) require_one_statement(start, i)
   if (token[start] !~ /^(using|typedef|struct|class|enum|static_assert)$/) {
-    add_site("statement", start, mark_lambdas(start, i), mark)
+    mark_expression(start, i, mark)
   }
   return i
 }
@@ -156,14 +165,29 @@ function lambda_body(i) {
   return i
 }
 
-# Returns the last token that is sure to run with the expression, as a lambda's body may not.
-function mark_lambdas(i, last,    body, first_body) {
+# The first token of the next lambda, or 0. A macro may turn its arguments into a string, so the
+# lambdas there get no marks.
+function next_lambda(i, last) {
   for (; i < last; i++) {
-    body = lambda_body(i)
-    if (!body) continue
-    if (!first_body) first_body = body
-    current_mark = -1
-    i = block(body)
+    if (lambda_body(i)) return i
+    if ((token[i] in macro_text) && token[i + 1] == "(") i = partner[i + 1]
   }
-  return first_body ? first_body : last
+  return 0
+}
+
+function mark_lambda(body) {
+  current_mark = new_mark()
+  if (locates_crashes()) {
+    after[body] = mark_code("::raft::marks::lambda_entry") exit_mark_code("lambda_exit")
+  }
+  after[body] = after[body] mark_code(current_mark)
+  if (line_of[body + 1] == line_of[body]) add_site("lambda", body, body, current_mark)
+  return block(body)
+}
+
+# Only the tokens before the first lambda are sure to run with the statement.
+function mark_expression(start, last, mark,    i) {
+  i = next_lambda(start, last)
+  add_site("statement", start, i ? i - (i > start) : last, mark)
+  while (i) i = next_lambda(mark_lambda(lambda_body(i)) + 1, last)
 }

@@ -47,14 +47,12 @@ function tokenize_line(number,    column, rest, size) {
   }
 }
 
-# Returns the directive's last line. Notes a macro that may expand to several statements.
+# Returns the directive's last line.
 function skip_directive(number,    text) {
   text = line[number]
-  while (line[number] ~ /\\$/) text = text line[++number]
-  if (sub(/^[ \t]*#[ \t]*define[ \t]+/, "", text) && text ~ /;/ && text !~ /while *[(](0|false)/) {
-    sub(/[^A-Za-z_0-9].*/, "", text)
-    is_statement_macro[text] = 1
-  }
+  while (sub(/\\$/, " ", text)) text = text line[++number]
+  note_directive(text)
+  follows_directive[tokens + 1] = 1
   return number
 }
 

@@ -15,7 +15,10 @@ CodePath& whole_run() {
 }
 
 void print_recording() {
-  for (const CodePath::Call& call : whole_run().calls) {
+  for (CodePath::Call call : whole_run().calls) {
+    const auto count = [&](marks::Mark mark) { return whole_run().count(call, mark); };
+    call.stopped =
+        call.function->reports_exits && count(marks::function_entry) > count(marks::function_exit);
     // On its own, a function is never folded, and so keeps its counts.
     const ListedFunction function = list_code({{call}, whole_run().counters}).front();
     unsigned number = function.source->line;

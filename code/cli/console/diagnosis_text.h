@@ -1,0 +1,22 @@
+#pragma once
+/// @file
+/// A diagnosis as text for the terminal.
+
+#include <chrono>
+#include <string>
+
+#include "cli/console/screen.h"
+#include "cli/files/diagnosis.h"
+
+namespace raft {
+
+/// For example, "1,482 ms".
+std::string whole_milliseconds(std::chrono::microseconds time);
+
+/// The step, what each program did in it, and the lines that differ. Ends with a newline.
+std::string difference_text(const FirstDifference& difference, const Screen& screen);
+
+/// What stopped, and what to check. Ends with a newline.
+std::string stall_text(const RunFailure& stall, const Screen& screen);
+
+}  // namespace raft

@@ -1,0 +1,113 @@
+#include "cli/console/stall.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <string>
+#include <utility>
+#include <variant>
+
+#include "cli/console/diagnosis_text.h"
+#include "scenario/conditions.h"
+
+namespace raft {
+namespace {
+
+constexpr const char* election_advice =
+    "Is a majority running and connected? If so, follow one election. Does each server grant its "
+    "vote when it should, and does the candidate count the votes?";
+constexpr const char* commit_advice =
+    "Can the leader reach a majority? If so, follow one AppendEntries request. Does the follower "
+    "accept it and keep its entries? Does the reply move the leader's next and match indexes?";
+constexpr const char* follower_advice =
+    "Can the leader reach that server? If so, follow one AppendEntries request to it. Does the "
+    "leader go back after a rejection? Does the follower advance its commit index?";
+
+template <class... Kinds>
+bool asks_for_any(const Condition& condition) {
+  return !condition.negated && (std::holds_alternative<Kinds>(condition.of) || ...);
+}
+
+// The condition that a statement expects or waits for.
+std::optional<Condition> awaited_by(const Action& action) {
+  if (const auto* expect = std::get_if<action::Expect>(&action)) return expect->condition;
+  if (const auto* wait = std::get_if<action::RunUntil>(&action)) return wait->condition;
+  if (std::holds_alternative<action::Agree>(action)) return Condition{condition::AllApplied{}};
+  return std::nullopt;
+}
+
+// Such a condition also fails if the server is too far ahead.
+template <class IndexCondition>
+bool awaits_higher_index(const Stage& stage, const Condition& condition) {
+  const auto* wanted = std::get_if<IndexCondition>(&condition.of);
+  return wanted && !condition.negated && stage.servers().contains(wanted->server) &&
+         stage.applied(wanted->server) < wanted->index;
+}
+
+// When each kind of progress last happened, or 0.
+struct LastProgress {
+  VirtualTime election{0};
+  VirtualTime commit{0};
+  std::map<ServerId, VirtualTime> commit_on = {};
+  LogIndex highest_commit = {};
+};
+
+LastProgress last_progress(const Trace& run) {
+  LastProgress last;
+  for (const TraceEvent& event : run.events) {
+    const auto* change = std::get_if<trace::RoleChanged>(&event.what);
+    if (change && change->role == RoleName::leader) last.election = event.at;
+    const auto* commit = std::get_if<trace::Committed>(&event.what);
+    if (!commit || !event.server) continue;
+    last.commit_on[*event.server] = event.at;
+    if (commit->index > last.highest_commit) last.commit = event.at;
+    last.highest_commit = std::max(last.highest_commit, commit->index);
+  }
+  return last;
+}
+
+std::optional<RunFailure> stall_since(const Stage& stage, VirtualTime since,
+                                      const std::string& what, const char* advice) {
+  const std::chrono::milliseconds timeout(stage.setup().timing.election_timeout_max);
+  if (stage.now() - since < timeout) return std::nullopt;
+  const std::string now = whole_milliseconds(stage.now());
+  std::string text = since == VirtualTime{0}
+                         ? fmt::format("{} in {}.", what, now)
+                         : fmt::format("{} after {}, although the run waited until {}.", what,
+                                       whole_milliseconds(since), now);
+  return RunFailure{RunFailure::Kind::stall, stage.trace().events.size(), "Stalled",
+                    std::move(text), advice};
+}
+
+}  // namespace
+
+std::optional<RunFailure> find_stall(const Stage& stage, const Statement& failed) {
+  const std::optional<Condition> awaited = awaited_by(failed.action);
+  if (!awaited || stage.trace().events.empty() || !stage.setup().node->terms) return std::nullopt;
+  const bool needs_commit = asks_for_any<condition::Committed, condition::AllApplied>(*awaited) ||
+                            awaits_higher_index<condition::CommitIs>(stage, *awaited) ||
+                            awaits_higher_index<condition::AppliedIs>(stage, *awaited);
+  const bool needs_leader = asks_for_any<condition::HasLeader, condition::LeaderAmong>(*awaited);
+
+  LastProgress last = last_progress(stage.trace());
+  const std::optional<ServerId> leader = stage.leader();
+  if (!leader && (needs_leader || needs_commit)) {
+    return stall_since(stage, last.election, "No leader was elected", election_advice);
+  }
+  if (!leader || !needs_commit) return std::nullopt;
+  if (stage.view(*leader).log->last_index() > last.highest_commit) {
+    auto stall = stall_since(stage, last.commit, "Nothing was committed", commit_advice);
+    if (stall) return stall;
+  }
+  for (const ServerId server : running_members(stage)) {
+    if (stage.view(server).commit_index >= last.highest_commit) continue;
+    const std::string what = to_string(server) + " fell behind. It committed nothing";
+    auto stall = stall_since(stage, last.commit_on[server], what, follower_advice);
+    if (stall) return stall;
+  }
+  return std::nullopt;
+}
+
+}  // namespace raft

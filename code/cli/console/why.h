@@ -1,0 +1,27 @@
+#pragma once
+/// @file
+/// Answers `raft run --why`.
+
+#include <expected>
+#include <optional>
+#include <string>
+
+#include "cli/console/step_text.h"
+#include "scenario/scenario.h"
+
+namespace raft {
+
+/// The steps to explain.
+struct WhyRequest {
+  std::optional<TimeWindow> time = {};  ///< none for the first difference from the book's program
+};
+
+/// Call this before the run. The error says why this program cannot be compared with the book's.
+std::expected<void, std::string> check_why(const WhyRequest& why);
+
+/// The requested steps of a recorded run. If `crashed`, the reader's code stopped in the last one.
+std::expected<std::string, std::string> why_text(const WhyRequest& why, const Scenario& scenario,
+                                                 const Trace& trace, bool crashed,
+                                                 const Screen& screen);
+
+}  // namespace raft

@@ -1,0 +1,37 @@
+#pragma once
+/// @file
+/// Splits C++ functions into statements, so that comments, spacing and optional braces don't count
+/// when two are compared. It accepts any text, and the results point into that text.
+
+#include <string_view>
+#include <vector>
+
+namespace raft::mine {
+
+/// A word, a literal or one character of punctuation.
+struct SourceToken {
+  std::string_view text;
+  unsigned line = 0;
+  bool operator==(const SourceToken& other) const { return text == other.text; }
+};
+using SourceTokens = std::vector<SourceToken>;
+
+/// A simple statement, or the head of a compound one, such as `if (grant)` or `else`.
+struct SourceStatement {
+  SourceTokens tokens;  ///< never empty
+  unsigned depth = 0;   ///< the number of branches and loops around it
+};
+
+/// The statements of one function, without debug prints.
+struct FunctionBody {
+  std::vector<SourceStatement> statements = {};
+  unsigned last_line = 0;
+};
+
+/// Leaves out comments, preprocessor lines and `const`.
+SourceTokens tokenize_source(std::string_view text, unsigned first_line);
+
+/// Every definition of a function with this name.
+std::vector<FunctionBody> find_functions(const SourceTokens& tokens, std::string_view name);
+
+}  // namespace raft::mine

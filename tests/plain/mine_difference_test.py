@@ -1,0 +1,85 @@
+#!/usr/bin/python3
+"""--mine's first difference from the book's program, and its report of a stall."""
+
+import re
+import unittest
+
+from mine_test import BOOK_FAILS_TOO, MineTest
+
+SHORTER_LOG_WINS = ("last_log_index >= last_index()", "last_log_index <= last_index()")
+OTHER_TIMEOUTS = ("random() % choices", "random() / 7 % choices")
+IDLE_CLUSTER = "node plain-safety\nrun 1s\n"
+
+
+class Difference(MineTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.copy(4)
+
+    def fail_with_replay(self, *arguments: str) -> str:
+        return " ".join(self.mine(*arguments, "--trace", "run.html", status=1).split())
+
+    def compare_idle_cluster(self) -> str:
+        return " ".join(self.mine("run", "-", "--why", "difference", typed=IDLE_CLUSTER).split())
+
+    def test_every_command_leads_to_the_line(self) -> None:
+        place = self.edit(*SHORTER_LOG_WINS)
+        for command in ("run restriction-on", "run restriction-on --without persist-log", "demo 4"):
+            self.assertIn(place, self.fail_with_replay(*command.split()))
+            self.assert_replay_marks(place)
+        self.assert_offers_replay(self.mine("explore", "--entries", "1", status=1), place)
+        report = self.mine("run", "restriction-on", "--why", "difference", status=1)
+        self.assertRegex(report, f"(?s)void handle_request_vote.*first differ.*{place}")
+        self.assertIn("There is no difference", self.compare_idle_cluster())
+
+        report = self.fail_with_replay("run", "restriction-on", "--without", "election-restriction")
+        self.assertIn(BOOK_FAILS_TOO, report)
+        self.assertIsNone((self.diagnosis() or {}).get("difference"))
+
+    def test_an_exercise_with_a_hidden_bug_gets_no_comparison(self) -> None:
+        self.edit(*SHORTER_LOG_WINS)
+        notice = "// The bug of the exercise 04-safety/16-sold-twice is in this file.\n"
+        self.edit("#pragma once\n", notice + "#pragma once\n")
+        for command in ("run restriction-on", "demo 4", "explore --entries 1"):
+            self.assertNotIn("first differ", self.fail_with_replay(*command.split()))
+            self.assertIsNone((self.diagnosis() or {}).get("difference"))
+        report = self.mine("run", "restriction-on", "--why", "difference", status=2)
+        self.assertIn("would give away", report)
+
+    def test_other_timeouts_name_no_line_and_hide_no_mistake(self) -> None:
+        self.edit(*OTHER_TIMEOUTS)
+        place = self.edit(*SHORTER_LOG_WINS)
+        report = self.compare_idle_cluster()
+        self.assertRegex(report, "may be harmless.*other random numbers.*another place")
+        self.assertNotIn("raft.h:", report)
+        self.assertRegex(self.fail_with_replay("run", "restriction-on"), f"{place} .*be harmless")
+
+    def test_another_order_of_messages_names_no_line(self) -> None:
+        self.edit("    if (is_quorum(votes)) become_leader();  //",
+                  "std::reverse(outbox.begin(), outbox.end());\n"
+                  "if (is_quorum(votes)) become_leader();  //")
+        report = self.compare_idle_cluster()
+        self.assertIn("The inputs differ, which may be harmless", report)
+        self.assertNotIn("raft.h:", report)
+
+    def test_a_crash_has_its_reason_and_the_earlier_difference(self) -> None:
+        place = self.edit("= reply.match_index + 1;", "= reply.match_index + 5;")
+        for command in ("run restriction-on", "demo 4"):
+            self.assertIn(place, self.fail_with_replay(*command.split()))
+            self.assert_replay_marks(place)
+            self.assertIn("out of range", self.diagnosis()["failure"]["text"])
+
+    def test_a_stall_is_explained_and_shrunk_to_a_run_that_the_book_passes(self) -> None:
+        place = self.edit("if (conflict) log", "if (index <= last_index()) log")
+        report = self.mine("campaign", "--first", "3", "--seeds", "1", status=1)
+        self.assertRegex(report, r"(?s)Nothing was committed after [\d,]+ ms.*What to check")
+        scenario = (self.home / "campaign-3.raft").read_text(encoding="utf-8")
+        (kept, before), = re.findall(r"Shrunk to (\d+) of its (\d+)", scenario)
+        self.assertLess(int(kept), int(before) / 4)
+        self.learn("run", "campaign-3.raft", "--quiet")
+        self.assert_offers_replay(report, place)
+        self.assertEqual(self.diagnosis("campaign-3.html")["failure"]["kind"], "stall")
+
+
+if __name__ == "__main__":
+    unittest.main()
