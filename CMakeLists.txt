@@ -38,6 +38,6 @@ add_subdirectory(docs) # the book
 
 # ---- these read all targets, so they come last
 if(RAFT_HAS_TESTS)
-  add_subdirectory(tests/runner)
+  add_subdirectory(tests/runner) # the test areas
 endif()
 include(code/cmake/clangd.cmake)

@@ -115,5 +115,5 @@ add_subdirectory(cli)
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux") # raftd uses many interfaces that only Linux has
   add_subdirectory(service)
 endif()
-add_subdirectory(playground)
+add_subdirectory(playground) # its WebAssembly module is a separate project, with its own sources
 add_subdirectory(packaging) # last, because its install step runs the installed programs

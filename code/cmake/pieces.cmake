@@ -16,7 +16,7 @@ function(require_pieces) # require_pieces(FOLDER...)
   list(REMOVE_ITEM unlisted ${RAFT_PIECE_SOURCES})
   list(FILTER unlisted EXCLUDE REGEX "/[.][^/]*$") # an editor's lock file
   foreach(source ${unlisted})
-    message(WARNING "${source} is in no layer. Add it to a piece in code/cmake/layers.cmake.")
+    message(SEND_ERROR "${source} is in no layer. Add it to a piece in code/cmake/layers.cmake.")
   endforeach()
 endfunction()
 
