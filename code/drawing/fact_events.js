@@ -30,7 +30,8 @@ function describes(fact, event, model) {
     return event.candidate === candidate && event.term === Number(term);
   }
   if (event.kind !== 'committed') return false;
-  const [, index, term] = /^\w+ committed .*\(index (\d+), term \d+\) in term (\d+)/.exec(fact) ?? [];
+  const [, index, term] =
+    /^\w+ committed .*\(index (\d+), term \d+\) in term (\d+)/.exec(fact) ?? [];
   return event.index >= Number(index) &&
     model.at(event.seq).servers.get(event.server).term === Number(term);
 }

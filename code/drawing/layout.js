@@ -5,7 +5,7 @@
  * later never stands higher.
  *
  *     const layout = layOut(model, { names, width: 600, zoom: 1 });
- *                                  also `without`: kinds of events that stand elsewhere on the page,
+ *                                  also `without`: kinds of events that stand elsewhere on the page
  *                                  or 'facts' for the details of a failure
  *     layout.y[n]          where event n stands, in pixels; n from 1, y[0] is the top
  *     layout.at(y)         the last event that stands at y or above

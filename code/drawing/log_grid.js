@@ -51,7 +51,7 @@ export class LogGrid {
       set(row.label, { transform: `translate(${-indent} 10.5)` });
       say(row.label.lastChild, indent ? role : '');
       say(row.empty, columns.length === 0 ? 'empty log' : '');
-      const progress = leader?.progress.get(server.name);
+      const progress = leader?.term ? leader.progress.get(server.name) : null; // not in chapter 1
       const compared = marksCompared && server.up ? leader?.compared.get(server.name) : 0;
       row.strip.draw(server, columns, {
         compared: compared > progress?.match ? compared : null,

@@ -8,7 +8,8 @@ import { stepsOf } from './steps.js';
 /** @typedef {import('./model.js').Model} Model */
 
 // A scenario's `propose` has no event of its own, so its step starts with `appended`.
-const inputs = ['delivered', 'timed_out', 'invoked', 'read_asked', 'joined', 'restarted', 'appended'];
+const inputs = ['delivered', 'timed_out', 'invoked', 'read_asked', 'joined', 'restarted',
+  'appended'];
 const awaitsDisk = ['sent', 'committed', 'applied'];
 const faults = ['disk_changed', 'clock_rate'];
 

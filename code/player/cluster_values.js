@@ -20,10 +20,10 @@ export function clusterValues(origins, view, n) {
     const last = steps.findLastIndex((step) => step.server === server && step.events[0] <= n);
     const position = { server, time, index: last + 1 };
     const variables = [...common, ...(byRole[role] ?? [])].flatMap((name) => {
-      const value = origins.valueAt(position, name);
+      const value = name === 'role' ? role : origins.valueAt(position, name);
       return value === undefined ? [] : [view.variable(position, [name, value])];
     });
-    return valuesRow(up ? server : `${server}, before it went down`, variables);
+    return valuesRow(up ? server : `${server} (down)`, variables);
   });
   return h(
     'div',

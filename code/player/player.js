@@ -147,7 +147,8 @@ class Player {
     if (n !== this.pickedAt) this.pickedAt = null;
     const choice = this.pickedAt === null ? null : this.choice;
     this.code?.show(choice, n, n > this.opening);
-    const isDebugging = this.suspect && choice?.kind === 'event' && !byId('app').matches('.is-asked');
+    const isDebugging =
+      this.suspect && choice?.kind === 'event' && !byId('app').matches('.is-asked');
     this.captions.show(n, Boolean(this.failure && isDebugging));
     this.clients.show(state);
     this.timeline.show(told, n);
@@ -204,6 +205,7 @@ class Player {
     this.choice = this.inspector.choose(choice, state);
     this.pickedAt = this.playback.n;
     this.lit = this.inspector.lit(choice);
+    for (const each of this.code?.recording.byEvent.get(n)?.events ?? []) this.lit?.add(each);
     this.inspector.show(choice, state);
     this.#tabFor(choice);
     this.draw();
@@ -295,7 +297,8 @@ function readPage() {
   const lines = byId('told').textContent.split('\n');
   trace.events.forEach((event, i) => {
     event.words = lines[i]?.slice(11) ?? '';
-    if (event.kind === 'violated') event.words = `${event.invariant} is violated`; // see captions.js
+    // The caption has a violation's facts.
+    if (event.kind === 'violated') event.words = `${event.invariant} is violated`;
   });
   byId('told').remove();
   byId('trace').remove();

@@ -8,6 +8,9 @@ import { suggestion } from './suggestion.js';
 
 /** @typedef {any} Playground as in playground.js, with the parts that wiring.js adds */
 
+const unsafeProgram = "These servers run chapter 3's program, which has neither the election " +
+  'restriction nor the commit check of Figure 8.';
+
 /**
  * @param {Playground} playground
  * @param {any} state
@@ -81,10 +84,13 @@ const hasLeftScript = ({ n, branch }) => n > branch.actedAt;
  * @returns {string}
  */
 function notice({ rehearsal, layout, isSimple, challenges }) {
-  const { without, bug } = rehearsal.about;
+  const { node, without, bug } = rehearsal.about;
   if (challenges.current || (layout === 'full' && !isSimple)) return '';
   if (bug) return layout === 'full' ? '' : 'These servers have a bug.';
-  return without.map((rule) => `The rule ${rule} is switched off.`).join(' ');
+  const notices = without.map((rule) => `The rule ${rule} is switched off.`);
+  // A small playground is inside the chapter that explains its program.
+  if (layout === 'full' && node.endsWith('replication')) notices.unshift(unsafeProgram);
+  return notices.join(' ');
 }
 
 /**

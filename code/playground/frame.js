@@ -34,6 +34,7 @@ export function draw(playground) {
       (here ?? end).flights.some(({ msg, held }) => msg === id && held),
     falling: falling(playground, end),
     selected: choice,
+    marksCompared: true,
   });
   if (!playground.isSimple) {
     playground.diagram.show({ n, y: moment.y, lit: null, selected: choice, hides: nothing });

@@ -4,11 +4,13 @@
 
 import { h } from '../drawing/html.js';
 import { LetterKeys } from '../drawing/letter_keys.js';
+import { captionBeside, captionStops } from './caption_stops.js';
 
 const moves = [
   ['Space', 'play or pause'],
   ['← →', 'previous or next event'],
   ['Shift+← Shift+→', 'previous or next caption'],
+  ['PageUp PageDown', 'the same, or by event where there is no caption'],
   ['Home End', 'go to the start or the end'],
   ['1 … 9', 'select server 1 to 9'],
   ['[ ]', 'select the previous or next message in flight'],
@@ -65,7 +67,9 @@ export class Keys {
 
   #heard(event) {
     if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
-    const typing = event.target.closest?.('input:not([type=range]), textarea, select');
+    // The Scenario menu keeps the focus after a choice, and PageDown would choose again.
+    const menus = event.key.startsWith('Page') ? '' : ', select';
+    const typing = event.target.closest?.(`input:not([type=range]), textarea${menus}`);
     if (event.key === 'Escape') return this.#escape(event.target);
     if (typing || this.sheet.open || this.letterKeys.ignores(event)) return;
     // A button or a slider that has the focus keeps its own keys.
@@ -96,10 +100,17 @@ export class Keys {
   #moves(shiftKey) {
     const { playground } = this;
     const step = (by) => (shiftKey ? playground.stepCaption(by) : playground.step(by));
+    // A presenter's remote sends these. Inside a chapter, they scroll the page.
+    const turn = (by) =>
+      captionStops(playground.rehearsal).length > 0 && captionBeside(playground.rehearsal, by)
+        ? playground.stepCaption(by)
+        : playground.step(by);
+    const pageKeys = { PageUp: () => turn(-1), PageDown: () => turn(1) };
     return {
       ' ': () => playground.toggle(),
       ArrowLeft: () => step(-1),
       ArrowRight: () => step(1),
+      ...(playground.layout === 'full' && pageKeys),
       Home: () => playground.goTo(0),
       End: () => playground.goTo(playground.rehearsal.length),
       '[': () => this.#message(-1),

@@ -51,15 +51,21 @@ const descriptions = {
     return `${server} appends ${quoted(added)} to its log, and starts to replicate it.`;
   },
   committed({ server, index }, servers) {
-    const { role, log, commit, members, progress } = servers.get(server);
+    const { role, term, log, commit, members, progress } = servers.get(server);
     const entries = commands(log.range(commit + 1, index));
     if (role !== 'leader' || entries.length === 0) return '';
     // More servers may have the entry by now, but the leader goes by the replies that it has.
     const voters = members?.voters ?? [...servers.keys()];
     const copies = voters.filter((name) => name === server || progress.get(name)?.match >= index);
     const verdict = 2 * copies.length > voters.length ? 'a majority' : 'not a majority';
-    return `${server} commits ${quoted(entries)}: it knows of copies on ${copies.length} of ` +
-      `${voters.length} servers, which is ${verdict}.`;
+    const count = `it knows of copies on ${copies.length} of ${voters.length} servers, ` +
+      `which is ${verdict}`;
+    // Counting copies commits only an entry of the leader's own term, as Figure 8 shows.
+    if (entries[0].term < term && log.at(index)?.term === term) {
+      return `${server} commits index ${index}, from its own term: ${count}. ` +
+        `That also commits ${quoted(entries.filter((entry) => entry.index < index))}.`;
+    }
+    return `${server} commits ${quoted(entries)}: ${count}.`;
   },
   truncated({ server, first }, servers) {
     const entries = servers.get(server).log.range(first);

@@ -45,7 +45,7 @@ export class Origins {
    */
   ofVariable(position, [name, value], key) {
     if (name === 'ticks') return this.#timerReset(position, Number(value));
-    if (name === 'election_timeout') return null; // most of its changes are not recorded
+    if (name === 'election_timeout') return this.#timeoutChoice(position, value);
     /** @type {(text: string) => string | undefined} */
     const part = (text) => (key ? itemsOf(text).get(key) : text);
     for (const step of this.#stepsBefore(position)) {
@@ -82,6 +82,20 @@ export class Origins {
       if (!assignments(step, 'ticks').some(({ text }) => /\bticks\s*=\s*0/.test(text))) continue;
       const elapsed = (position.time - step.time) / tickLength;
       return Math.abs(elapsed - ticks) <= 1 ? { step, name: 'ticks' } : null;
+    }
+    return null;
+  }
+
+  /**
+   * @param {Position} position
+   * @param {string} timeout
+   * @returns {Origin | null}
+   */
+  #timeoutChoice(position, timeout) {
+    const name = 'election_timeout';
+    for (const step of this.#stepsBefore(position)) {
+      if (step.electionTimeout !== timeout) return null;
+      if (assignments(step, name).length > 0) return { step, name };
     }
     return null;
   }

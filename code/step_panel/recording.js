@@ -18,6 +18,7 @@
  * @property {Value[]} values
  * @property {number[][]} states
  * @property {[events: number[], input: number, state: number, path: number][]} steps
+ * @property {([ticks: number, electionTimeout: string] | null)[]} [timers]
  *
  * @typedef {object} Line
  * @property {SourceFile} file
@@ -37,6 +38,7 @@
  * @property {Value[]} fields
  * @property {Value[]} variables
  * @property {Call[]} calls
+ * @property {string} [electionTimeout] after the step, even if `variables` omits it
  * @property {any[]} sent the events of the messages that it sent
  * @property {string} [error] why the server stopped, or refused to start
  */
@@ -72,6 +74,7 @@ export class Recording {
       fields: data.inputs[input][1].map((i) => data.values[i]),
       variables: data.states[state].map((i) => data.values[i]),
       calls: paths[path],
+      electionTimeout: data.timers?.[index]?.[1],
       ...resultsOf(events.map((n) => model.events[n - 1]).filter(Boolean)),
     }));
     this.byEvent = new Map(this.steps.flatMap((step) => step.events.map((n) => [n, step])));

@@ -36,7 +36,8 @@ export function logChange(before, after) {
   if (next === start || now[0].first < old[0].first) return null;
   const added = now.filter(({ last }) => last >= next)
     .map(({ first, last, term }) => `${rangeText(Math.max(first, next), last)}: term ${term}`);
-  const isCompacted = !after.startsWith('...') && (start > old[0].first || before.startsWith('...'));
+  const isCompacted =
+    !after.startsWith('...') && (start > old[0].first || before.startsWith('...'));
   return [
     isCompacted && `discards up to index ${start - 1}`,
     next <= old.at(-1).last && `deletes ${rangeText(next, old.at(-1).last)}`,

@@ -592,3 +592,35 @@ test(
     });
   },
 );
+
+const firstScreen = { tools: false, reducedMotion: 'reduce' };
+
+inPlayground("a presenter's remote steps through log repair", firstScreen, async (page) => {
+  const menu = page.locator('.setting-begin select');
+  await menu.focus();
+  await menu.selectOption({ label: 'Log repair' });
+  await press(page, ...Array(7).fill('PageDown'), 'PageUp');
+  assert.match(await page.innerText('.headline'), /Second try/);
+  for (const [mark, index] of [['.compared', 2], ['.next', 3]]) {
+    const { x, width } = await page.locator(`.log-grid ${mark}`).first().boundingBox();
+    const cell = await page.locator(`.log-grid [data-server=S1][data-index="${index}"]`)
+      .boundingBox();
+    assert.ok(cell.x < x + width / 2 && x + width / 2 < cell.x + cell.width, mark);
+  }
+  await menu.selectOption({ label: 'Figure 7' });
+  assert.match(await page.innerText('.notice'), /chapter 3's program/);
+});
+
+inPlayground('the card of values covers no server', firstScreen, async (page) => {
+  for (const label of ['An election', 'A split vote', 'Log repair']) {
+    await page.selectOption('.setting-begin select', { label });
+    await press(page, 'PageDown', '1');
+    for (const width of [1024, 1366]) {
+      await page.setViewportSize({ width, height: 768 });
+      await settled(page);
+      const servers = await page.locator('.ring .servers').boundingBox();
+      const card = await page.locator('.values').boundingBox();
+      assert.ok(servers.x + servers.width <= card.x, `${label}, at ${width} pixels`);
+    }
+  }
+});

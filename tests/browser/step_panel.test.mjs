@@ -141,7 +141,8 @@ test('an address wins over the difference', { skip }, () =>
 
 test("an unmet expectation has a verdict, and leads back through the servers' variables",
   { skip }, () => {
-    writeFileSync(join(workshop(), 'unmet.raft'), 'node plain-safety\nrun 400ms\nexpect no leader\n');
+    writeFileSync(join(workshop(), 'unmet.raft'),
+      'node plain-safety\nrun 400ms\nexpect no leader\n');
     assert.throws(() => make('unmet.html', 'run', 'unmet.raft', '-q', '--trace', 'unmet.html'));
     return visit(join(workshop(), 'unmet.html'), {}, async (page) => {
       assert.match(await page.innerText('#verdict'), /not met/);

@@ -56,6 +56,17 @@ test('each item of a map has its own origin, and an unexplained value has none',
   assert.equal(origins.ofVariable(step, ['current_term', '99']), null);
 });
 
+test('an election timer that expires leads to the last heartbeat', () => {
+  const recording = recordingOf(record('02-election/leader-failover', '.html'));
+  const step = recording.steps.find(({ heading }) => heading === 'S2 handles a clock tick');
+  for (const name of ['ticks', 'election_timeout']) {
+    const variable = step.variables.find(([each]) => each === name);
+    const origin = new Origins(recording).ofVariable(step, variable);
+    assert.equal(origin.step.index, recording.stepAt(step.events[0] - 1, 'S2').index);
+    assert.equal(origin.step.heading, 'S2 receives AppendEntries from S1');
+  }
+});
+
 test("a log's change leaves out the entries that stay", () => {
   for (const [before, after, change] of [
     ['index 1-2: term 1', 'index 1-4: term 1', 'appends index 3-4: term 1'],

@@ -68,6 +68,12 @@ test('a commit is explained by the majority that has replied', () => {
   assert.match(new Narrator(model).upTo(n).at(-1).text, /3 of 5 servers, which is a majority/);
 });
 
+test("an older term's entry is not said to be committed by counting its copies", () => {
+  const { model, n } = run(`${elected}propose S1 x=1\ndeliver all\n` +
+    'crash S1\ntimeout S2\ndeliver all\n');
+  assert.match(new Narrator(model).upTo(n).at(-1).text, /from its own term.*also commits “x=1”/);
+});
+
 test('a violation marks its two entries, whatever the command says', () => {
   const text = file('04-safety/figure-8-unchecked').replace(/^(note|expect S).*\n/gm, '');
   for (const command of ['x=1', '"(index 1, term 1)"']) {
