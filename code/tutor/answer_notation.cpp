@@ -355,7 +355,9 @@ std::string with_standard_signs(std::string_view answer) {
   std::string text = without_thousands_separators(simplify_answer(answer));
   for (const char* arrow : {"->", "=>", "\u2192", "\u2248", ", so "}) substitute(text, arrow, "=");
   for (const char* times : {"\u00d7", "\u00b7"}) substitute(text, times, "*");
-  substitute(text, "\u00f7", "/");
+  for (const char* division : {"\u00f7", "//"}) substitute(text, division, "/");
+  for (const char* rounding : {"\u230a", "\u2308"}) substitute(text, rounding, "(");
+  for (const char* rounding : {"\u230b", "\u2309"}) substitute(text, rounding, ")");
   substitute(text, "\u2212", "-");
   return text;
 }

@@ -14,6 +14,12 @@ bool is_listed(std::string_view word, std::string_view list) {
   return std::ranges::count(words_of(list), word) > 0;
 }
 
+bool has_digit(std::string_view text) { return text.find_first_of("0123456789") != text.npos; }
+
+std::string text_before(const std::string& text, std::size_t at) {
+  return text.substr(0, text.find_last_not_of(" ,;:(-#", at - 1) + 1);
+}
+
 bool has_hedge(std::string_view text) {
   constexpr std::string_view hedges =
       "or maybe perhaps possibly probably might could unless if but though although except else "
@@ -22,59 +28,45 @@ bool has_hedge(std::string_view text) {
   return text.contains('?') || std::ranges::any_of(answer_words(text), is_hedge);
 }
 
-// Matches "it is near, and S3", "S3 too" and "it is c".
-bool adds_an_answer(std::string_view reason) {
-  const std::vector<std::string> words = answer_words(reason);
-  if (words.size() < 2 || is_listed(words.back(), "too yes no a b c d e")) return true;
-  if (reason.contains("because") || reason.contains("since") || reason.contains("and so ")) {
-    return true;
-  }
-  const std::string_view clauses = reason.substr(0, reason.find_last_not_of(". ") + 1);
-  const std::size_t last = clauses.find_last_of(",;.(");
-  return last != std::string_view::npos && words_of(plain(clauses.substr(last + 1))).size() < 3;
-}
-
-// Without "because", the text must read as a remark on the answer, and contain no other value.
+// Without "because", the text must read as a remark, and not as the rest of the answer.
 bool is_remark(std::string_view separator, std::string_view text, const AnswerContext& context) {
   const std::vector<std::string> words = answer_words(text);
-  const std::string& first = words.front();
-  const bool may_continue_list = separator == "," || separator == ";" || separator == " ";
-  if (!is_listed(first, "it its they their which as") && (may_continue_list || first != "the")) {
-    return false;
-  }
   const auto is_quoted = [&](const Choice& choice) {
     const std::vector<std::string> quote = answer_words(choice.text);
     return !std::ranges::search(words, quote).empty();
   };
-  return plain(text).find_first_of("0123456789") == std::string::npos &&
-         std::ranges::none_of(context.choices, is_quoted);
+  if (words.size() < 2 || is_listed(words.back(), "too yes no a b c d e")) return false;
+  if (std::ranges::any_of(context.choices, is_quoted)) return false;
+  const std::string& first = words.front();
+  if (separator == "(" && is_listed(first, "it its they their")) return true;
+  if (separator == "(" && first == "itself") return !expects_servers(context);
+  if (has_digit(plain(text))) return false;
+  const bool may_continue_list = separator == "," || separator == ";" || separator == " ";
+  return is_listed(first, "it its they their which as") || (first == "the" && !may_continue_list);
 }
 
-bool is_reason_for(const std::string& answer, std::string_view separator, std::string reason,
-                   const AnswerContext& context) {
-  if (has_hedge(reason)) return false;
+bool explains(const std::string& answer, std::string_view separator, std::string rest,
+              const AnswerContext& context) {
+  if (has_hedge(rest)) return false;
   if (separator == "(") {
-    if (reason.ends_with('.')) reason.pop_back();
-    if (!reason.ends_with(')')) return false;
-    reason.pop_back();
+    if (rest.ends_with('.')) rest.pop_back();
+    if (!rest.ends_with(')')) return false;
+    rest.pop_back();
   }
-  if (separator != " " && answer.find_first_of("0123456789") != std::string::npos) {
-    if (const auto equation = read_equation(answer + "=" + reason)) return equation->holds;
+  if (separator != " " && has_digit(answer)) {
+    // Only its value tells "22 (26 - 4)" from the range in "22 (20 - 26)". A sum is no range.
+    const bool is_sum = separator == "(" && is_number(answer) && rest.contains('+');
+    if (const auto equation = read_equation(answer + "=" + rest)) return is_sum || equation->holds;
   }
-  if (adds_an_answer(reason)) return false;
-  return is_listed(trimmed(separator), "because since") || is_remark(separator, reason, context);
+  return is_remark(separator, rest, context);
 }
 
-std::optional<std::string> before_reason(const std::string& text, const AnswerContext& context) {
+std::optional<std::string> before_remark(const std::string& text, const AnswerContext& context) {
   for (std::size_t at = 1; at < text.size(); ++at) {
-    for (const std::string_view separator :
-         {"because ", "since ", "(", ",", ";", ":", ". ", " - ", " "}) {
+    for (const std::string_view separator : {"(", ",", ";", ":", ". ", " - ", " "}) {
       if (!std::string_view(text).substr(at).starts_with(separator)) continue;
-      std::string answer = text.substr(0, text.find_last_not_of(" ,;:(-", at - 1) + 1);
-      if (is_reason_for(answer, separator, text.substr(at + separator.size()), context)) {
-        return answer;
-      }
-      if (is_listed(trimmed(separator), "because since")) return {};
+      std::string answer = text_before(text, at);
+      if (explains(answer, separator, text.substr(at + separator.size()), context)) return answer;
     }
   }
   return {};
@@ -89,18 +81,35 @@ std::string without_opening(std::string_view text) {
 
 }  // namespace
 
+std::string before_because(std::string answer) {
+  for (char& letter : answer) {
+    if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
+  }
+  const std::size_t at = std::min(answer.find("because", 1), answer.find("since", 1));
+  const bool has_reason = at != std::string::npos && !answer.contains("(or ");
+  return has_reason ? text_before(answer, at) : answer;
+}
+
+bool may_have_remark(std::string_view answer) {
+  return !has_hedge(answer) && (answer.contains('(') || answer_words(answer).size() > 2);
+}
+
 std::optional<std::string> without_reason(std::string_view answer, const AnswerContext& context) {
   constexpr std::size_t max_length = 500;  // the search for a reason takes quadratic time
-  if (answer.size() > max_length) return {};
+  std::string head = before_because(std::string(answer));
+  // In "the time since the crash is 4 + 18 = 22", no answer comes before the word.
+  const bool has_number = has_digit(plain(normalize_answer(head, context)));
+  if (is_number(context.solution) && !has_number) head = answer;
+  if (head.size() > max_length) return {};
   const std::string whole = with_standard_signs(answer);
-  const std::string text = without_opening(whole);
-  auto claim = before_reason(text, context);
+  const std::string text = without_opening(with_standard_signs(head));
+  auto claim = before_remark(text, context);
   if (text != whole && !claim) claim = text;
   if (!is_number(context.solution)) return claim;
   const auto equation = read_equation(claim.value_or(text));
   if (!equation) return claim;
   const bool is_negated = std::ranges::count(answer_words(claim.value_or(text)), "not") > 0;
-  return equation->holds && !has_hedge(text) && !is_negated ? equation->result : "";
+  return !has_hedge(text) && !is_negated ? equation->result : "";
 }
 
 }  // namespace raft::tutor

@@ -156,6 +156,10 @@ bool is_note_on_names(std::string_view text, const AnswerContext& context) {
   return text != "none" && longest_word(text) > longest_word(context.solution);
 }
 
+// The grader recognizes an unreadable answer by this advice.
+constexpr std::string_view remark_advice =
+    "To explain an answer, write it as 'ANSWER, because REASON'.";
+
 std::string what_is_wrong(const Answer& answer, const Answer& right, const Choices& choices,
                           const Key& key) {
   if (answer.text.empty()) return std::string(not_answered);
@@ -164,21 +168,30 @@ std::string what_is_wrong(const Answer& answer, const Answer& right, const Choic
                               .solution = allowed.front(),
                               .choices = choices,
                               .commands = command_mentions(key)};
+  const auto is_correct = [&](const std::string& claim) {
+    const std::string normalized = normalize_answer(claim, context);
+    // The answer also counts as typed, so normalization never makes a correct answer wrong.
+    return std::ranges::any_of(allowed, [&](const std::string& one) {
+      return means(chosen(choices, claim), one, right.question) || plain(normalized) == plain(one);
+    });
+  };
   // As in a solution, " | " separates alternatives. Each must be correct, unless it is a note.
   const std::vector<std::string> alternatives = allowed_by(answer.text);
   for (const std::string& text : alternatives) {
     const bool is_choice = !choices.empty() && form_error(text, text, context).empty();
     const std::string claim = is_choice ? text : claim_in(text, context);
+    if (is_correct(claim)) continue;
     const std::string normalized = normalize_answer(claim, context);
-    // The answer also counts as typed, so normalization never makes a correct answer wrong.
-    const auto matches = [&](const std::string& one) {
-      return means(chosen(choices, claim), one, right.question) || plain(normalized) == plain(one);
-    };
-    if (std::ranges::any_of(allowed, matches)) continue;
-    if (text != alternatives.front() && is_note_on_names(normalized, context)) continue;
+    const bool is_note = is_note_on_names(normalized, context);
+    if (text != alternatives.front() && is_note) continue;
+    if (is_note && may_have_remark(claim)) {
+      return fmt::format("Expected only the answer, but got '{}'. {}", answer.text, remark_advice);
+    }
     std::string form = form_error(answer.text, claim, context);
     if (form.empty()) return reply_to(answer, chosen(choices, normalized), key);
-    if (text == alternatives.front()) return form;
+    const std::string head = before_because(text);
+    if (is_correct(head) || text != alternatives.front()) continue;
+    return may_have_remark(head) ? fmt::format("{} {}", form, remark_advice) : form;
   }
   return "";
 }

@@ -138,26 +138,15 @@ TEST(AnswerNotation, Calculations) {
                "max(10, 4 + 18) = 22", "RTT + disk = 4 + 18 = 22", "22, because 4 + 18 = 22",
                "4 (trip) + 18 (S2's disk) = 22", "2 \u00d7 2 + 18, so 22", "22: 4 + 18", "~22",
                "4 + 18 = 22, since S2 is needed", "22 (4 + 18 = 22)", "**22**"});
-  sum.rejects({"22 + 4 = 26",
-               "22 + 4 = 27",
-               "4 + 22 = 22",
-               "26 = 4 + 18 = 22",
-               "4 + 18 = 22 s",
-               "4 + 18 = 22 or 26",
-               "4 + 22 = 26, 4 + 18 = 22",
-               "22 (18/26)",
-               "22 (20-26)",
-               "4 + 18 != 22",
-               "4 + 18 >= 22",
-               "not 4 + 18 = 22",
-               "4 + 18 = 22 or more",
-               "22 + 4",
-               "22 (26)",
-               "22/26ms",
-               "22 | 26",
-               "over 22",
-               "1/0 = 22",
-               "22 because 4 + 22 = 26"});
+  sum.rejects({"22 + 4 = 26", "22 + 4 = 27", "4 + 18 = 22 s", "4 + 18 = 22 or 26",
+               "4 + 22 = 26, 4 + 18 = 22", "22 (18/26)", "22 (20-26)", "4 + 18 != 22",
+               "4 + 18 >= 22", "not 4 + 18 = 22", "4 + 18 = 22 or more", "22 + 4", "22 (26)",
+               "22/26ms", "22 | 26", "over 22", "1/0 = 22"});
+  const SheetQuestion votes{.question = "how many more votes", .solution = "1"};
+  votes.accepts({"5/2 + 1 - 2 = 1", "5//2 + 1 - 2 = 1", "ceil(5/2) - 2 = 1", "1 (5/2 + 1 - 2)",
+                 "\u230a5/2\u230b + 1 - 2 = 1"});
+  votes.accepts({"3 - 2 = 1 # because of S3", "the gap since then is 3 - 2 = 1"});
+  votes.rejects({"5/2 + 1 = 3", "3 - 2 = 2"});
   const SheetQuestion mean{.question = "mean latency, in ms", .solution = "150"};
   mean.accepts({"300 / 2,000 = 0.15 s = 150 ms", "150 (300 clients / 2000 writes/s)"});
   mean.rejects({"300 / 2000 = 0.15", "150,200"});
@@ -171,18 +160,47 @@ TEST(AnswerNotation, Reasons) {
                   "S2. Its disk is slow.", "Answer: S2", "S2's reply", "S2 | my guess",
                   "it is S2"});
   server.rejects({"S3, because S2 is slow", "S2 (or S3)", "S2 (S3)", "S2 (it is near) and S3",
-                  "S2 because it is near, and S3", "S2 since it is near and S3 since it is fast",
-                  "S2 because it is near, but maybe S3", "S2, as is S3", "S2 | S3",
-                  "S2 as well as the leader", "not S2, because it is slow"});
+                  "S2, as is S3", "S2 | S3", "S2 as well as the leader",
+                  "not S2, because it is slow"});
   const SheetQuestion time{.question = "when, in ms", .solution = "22"};
   time.accepts({"22 because the disk takes 18 and the network 4"});
   time.rejects({"26ms because the disk takes 22", "22, it is 26"});
   const SheetQuestion yes{.solution = "yes"};
   yes.accepts({"yes it does", "yes since S2 has it", "yes, because no server objects"});
-  yes.rejects({"no it does", "yes | no", "yes it depends", "yes because no"});
+  yes.rejects({"no it does", "yes | no", "yes it depends"});
   const SheetQuestion letter{.solution = "b", .comment = "# a: it is lost\n# b: it is kept\n"};
   letter.accepts({"b, because a majority has it", "b (it is kept)", "it is kept since S2 has it"});
   letter.rejects({"b (it is lost)", "a because it is kept", "b, a", "b | a"});
+}
+
+TEST(AnswerNotation, AReasonNeverChangesTheVerdict) {
+  const SheetQuestion server{.solution = "S4"};
+  const SheetQuestion time{.question = "when, in ms", .solution = "22"};
+  for (const std::string& reason : std::vector<std::string>{
+           ", because S5 could not reach anyone", ", because it has votes from S2, S3",
+           " since S4 might need 22", ". Because: 4 + 22 = 26", " (since it is a, or b?)",
+           " because " + std::string(600, 'z')}) {
+    EXPECT_EQ(server.feedback("S4" + reason), "");
+    EXPECT_EQ(time.feedback("22 (2nd sync)" + reason), "");
+    EXPECT_THAT(server.feedback("S5" + reason), testing::HasSubstr("doesn't match"));
+    EXPECT_THAT(time.feedback("26ms" + reason), testing::HasSubstr("doesn't match"));
+  }
+  server.rejects({"maybe S4, because it is near", "S4 or S5, because they are near",
+                  "S4, because it is near (or S5)"});
+  const SheetQuestion letter{.solution = "a", .comment = "# a: 4\n# b: 4, since X is 3\n"};
+  letter.rejects({"4, since X is 3"});
+}
+
+TEST(AnswerNotation, ARemarkIsIgnoredOrGetsAdvice) {
+  const SheetQuestion votes{.question = "how many votes", .solution = "2"};
+  votes.accepts({"2 (itself and S5)", "2 (it has 1)"});
+  SheetQuestion{.solution = "S4 S5"}.accepts({"S4 (itself and S5)"});
+  votes.rejects({"1 (it has 2)"});
+  const auto has_advice = testing::HasSubstr("'ANSWER, because REASON'");
+  EXPECT_THAT(votes.feedback("2, as 3 have voted"), has_advice);
+  EXPECT_THAT(votes.feedback("1, as 4 have voted"), has_advice);
+  EXPECT_THAT(votes.feedback("2 (or 3)"), testing::Not(has_advice));
+  EXPECT_THAT(SheetQuestion{.solution = "Ada"}.feedback("Ada (came first)"), has_advice);
 }
 
 TEST(AnswerNotation, NamesFromTheCodeAndEmptySets) {
@@ -194,7 +212,7 @@ TEST(AnswerNotation, NamesFromTheCodeAndEmptySets) {
   value.rejects({"report=Ada", "lock=Bob", "Ada, Bob"});
   const SheetQuestion none{.solution = "nobody"};
   none.accepts({"{}", "none of them", "neither", "nobody, since all 5 have voted"});
-  none.rejects({"not nobody", "none because S2"});
+  none.rejects({"not nobody"});
 }
 
 TEST(AnswerNotation, AWrongAnswerGetsItsReplyInAnySpelling) {
