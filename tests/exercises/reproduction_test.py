@@ -120,6 +120,13 @@ class Answers(CheckerTest):
                 self.assert_rejected(label, text.rpartition("request")[0],
                                      UNHARMED + ".*triggered the bug")
 
+    def test_the_expectation_must_follow_the_wrong_response(self):
+        for label, text in SOLUTIONS.items():
+            without = text.replace("expect linearizable", "")
+            too_early = without.replace("\nrequest", "\nexpect linearizable\nrequest", 1)
+            for wrong in (without, too_early):
+                self.assert_rejected(label, wrong, "End the scenario with 'expect linearizable'")
+
     def test_it_must_pass_on_the_books_program(self):
         for line in ("expect not linearizable", "heartbeat S2"):
             self.assert_rejected("10g", SOLUTIONS["10g"] + line, "must pass on the book's")
@@ -132,7 +139,8 @@ class Answers(CheckerTest):
         for label, text in SOLUTIONS.items():
             for old, new in (
                 ("invariants off", "seed 99\nliveness on\nnetwork delay 3ms loss 0%"),
-                ("expect linearizable", 'note "clients forge any"\ntry restart S1'),
+                ("expect linearizable", 'expect linearizable within 9000 steps\n'
+                                        'note "clients forge any"\ntry restart S1'),
                 ("request Ada S1", "call Old leader\nrequest Ada Old"),
                 ('"book 7A Ada"', "7A=any"),
                 ("\n", "  # sometimes\r\n"),
@@ -150,7 +158,8 @@ class Answers(CheckerTest):
             request Ada S3 "book 7A Ada"
             deliver all among S1 S3
             request Bob S2 "book 7A Bob"
-            deliver all among S1 S2""")
+            deliver all among S1 S2
+            expect linearizable""")
 
 
 class Statements(CheckerTest):

@@ -2,9 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "cli/reproduction/buggy_program.h"
@@ -27,6 +29,14 @@ ScenarioRun run_with_bug(const Scenario& scenario, std::uint64_t seed) {
 
 Linearizability check_history(const ScenarioRun& run) {
   return check_linearizability(run.stage().history());
+}
+
+bool fails_linearizable_expectation(const Scenario& scenario, const ScenarioRun& run) {
+  return std::ranges::any_of(scenario.statements, [&](const Statement& statement) {
+    const auto* expect = std::get_if<action::Expect>(&statement.action);
+    return expect && std::holds_alternative<condition::Linearizable>(expect->condition.of) &&
+           std::ranges::count(run.failures(), statement.line, &Diagnostic::line) > 0;
+  });
 }
 
 Remark verbatim(std::string text) {
@@ -86,17 +96,25 @@ Verdict compare_programs(Scenario scenario, const ReadersFile& mine) {
   std::vector<std::uint64_t> reproducing;
   std::vector<std::uint64_t> passing;
   std::string evidence;
+  bool test_fails = true;
   for (std::uint64_t seed = 1; seed <= seed_count; ++seed) {
     const ScenarioRun correct = run_scenario(scenario, {.seed = seed, .record = false});
     if (!correct.passed() || check_history(correct).window) {
       return fails_without_bug(correct, mine, seed);
     }
-    const Linearizability history = check_history(run_with_bug(scenario, seed));
+    const ScenarioRun buggy = run_with_bug(scenario, seed);
+    const Linearizability history = check_history(buggy);
+    test_fails = test_fails && fails_linearizable_expectation(scenario, buggy);
     (history.window ? reproducing : passing).push_back(seed);
     if (seed == 1) evidence = explanation(history);
   }
   if (reproducing.empty()) return not_reproduced(std::move(scenario));
   if (!passing.empty()) return depends_on_seed(reproducing.front(), passing.front());
+  if (!test_fails) {
+    return not_yet(
+        "A client gets a wrong response, but your test doesn't check for it. End the scenario with "
+        "'expect linearizable'.");
+  }
   const std::string summary = fmt::format(
       "You reproduced the complaint. With each of {} seeds, your test passes on the book's program "
       "and fails on the exercise's:",
