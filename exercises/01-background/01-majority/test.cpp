@@ -30,6 +30,7 @@ TEST(ACluster, tolerates_failures_that_leave_a_majority) {
   EXPECT_EQ(failures_survived_by(4), 1u);
   EXPECT_EQ(failures_survived_by(5), 2u);
   EXPECT_EQ(failures_survived_by(1), 0u);
+  EXPECT_EQ(failures_survived_by(2), 0u);
   for (unsigned n = 6; n <= 9; ++n) {
     EXPECT_EQ(failures_survived_by(n), n - majority_of(n))
         << "The cluster has " << n << " servers.";

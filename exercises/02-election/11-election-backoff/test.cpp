@@ -1,3 +1,5 @@
+#include <type_traits>
+
 #include "frame.h"
 #include "raft_cluster.h"
 
@@ -74,6 +76,11 @@ TEST(AVoter, waits_for_the_result_of_the_election) {
       << "S1 has voted in six terms without seeing a leader. The winner's heartbeat needs 800 ms "
          "to follow a vote, but S1 starts a new term after "
       << timeout << " ms.";
+  const bool messages_are_unchanged =
+      std::is_empty_v<RequestVote> && sizeof(RequestVoteReply) == sizeof(bool) &&
+      std::is_empty_v<AppendEntries> && std::is_empty_v<AppendEntriesReply>;
+  ASSERT_TRUE(messages_are_unchanged)
+      << "A message has a new field. Each server must work out its timeout by itself.";
 }
 
 TEST(AFollower, returns_to_the_normal_timeout) {

@@ -1,3 +1,5 @@
+#include <type_traits>
+
 #include "frame.h"
 #include "raft_cluster.h"
 
@@ -97,6 +99,8 @@ TEST(AShortLog, needs_one_rejection) {
 TEST(AConflictingTerm, needs_one_more_rejection) {
   check_repair({{1, 100}, {4, 300}}, {{1, 100}, {2, 100}, {3, 100}});
   check_repair({{1, 100}, {2, 300}}, {{1, 100}, {3, 400}});
+  ASSERT_TRUE(std::is_trivially_destructible_v<AppendEntriesReply>)
+      << "AppendEntriesReply has a container or a string, but may gain only a few numbers.";
 }
 
 TEST(ASharedPartOfATerm, is_not_sent_again) { check_repair({{1, 1000}, {2, 50}}, {{1, 1020}}); }

@@ -48,6 +48,7 @@ struct Theater : RaftCluster {
               const std::string& story) {
     for (const ServerId id : ids) {
       if (testing::Test::HasFailure()) return;
+      while (server(id).next_to_apply()) continue;  // as a driver does after each step
       const std::string answer = ask(server(id), receipt);
       ASSERT_TRUE(answer.empty() || answer == expected)
           << story << "\nFor index " << receipt.index << " and term " << receipt.term << ", S" << id

@@ -15,6 +15,11 @@ TEST(APinRequest, returns_six_digits_and_stores_them) {
   ASSERT_TRUE(is_pin(pin)) << "\"pin Ada\" should return a PIN of six digits, not \"" << pin
                            << "\".";
   ASSERT_EQ(cluster.call(1, "get Ada"), pin);
+  for (int customer = 1; customer <= 200; ++customer) {
+    const std::string next = cluster.call(1, "pin C" + std::to_string(customer));
+    ASSERT_TRUE(is_pin(next)) << "Another customer got \"" << next
+                              << "\", which is not from 100000 to 999999.";
+  }
 }
 
 TEST(APin, is_the_same_on_every_server) {
@@ -93,12 +98,33 @@ TEST(OtherRequests, work_as_before) {
   }
 }
 
+// Whether the chapter's server would have put this request in its log as it is.
+bool could_be_old(const std::string& command) {
+  return command == join(split(command)) && !command.starts_with("raft ") && !check_line(command) &&
+         !check_command(command);
+}
+
+// The reader may have edited store.h, so we can't ask Store.
+bool was_a_write(const std::string& command) {
+  const std::vector<std::string> words = split(command);
+  if (command.find('=') != std::string::npos) return words.size() == 1;
+  if (words[0] == "cas") return words.size() == 4;
+  return (words[0] == "book" || words[0] == "add") && words.size() == 3;
+}
+
 TEST(AnOldEntry, keeps_its_meaning) {
-  TestCluster cluster;
-  cluster.server(1).propose("pin Ada");
-  cluster.run(100);
-  ASSERT_TRUE(cluster.replica(1).store.values.empty())
-      << "The entry \"pin Ada\" used to be an error, but applying it now changes the store.";
+  TestCluster upgraded;
+  upgraded.call(1, "pin Ada");
+  const std::string logged = upgraded.server(1).log.back().command;
+  for (const std::string& command : {std::string("pin Ada"), logged}) {
+    if (!could_be_old(command) || was_a_write(command)) continue;
+    TestCluster cluster;
+    cluster.server(1).propose(command);
+    cluster.run(100);
+    ASSERT_TRUE(cluster.replica(1).store.values.empty())
+        << "An old log may have the entry \"" << command
+        << "\". It used to be an error, but applying it now changes the store.";
+  }
 }
 
 }  // namespace

@@ -152,6 +152,9 @@ TEST(ALaterSave, still_takes_one_write_and_one_sync) {
   s2.disk.operations.clear();
   s2.vote_for_s1();
   ASSERT_TRUE(s2.disk.operations == " write sync") << "Saving a vote took:" << s2.disk.operations;
+  s2.disk.operations.clear();
+  s2.storage.save(s2.raft);
+  ASSERT_TRUE(s2.disk.operations.empty()) << "A save with no changes took:" << s2.disk.operations;
 }
 
 TEST(TheMarker, is_named_after_the_data_file) {

@@ -31,11 +31,28 @@ void reconnect(TestCluster& cluster, ServerId id) {
   cluster.run(100);
 }
 
+// Why the follower's store differs from the leader's.
+std::string cause(const Server& follower, const Server& leader) {
+  if (follower.last_index() != leader.last_index()) {
+    return "The follower's log ends at index " + std::to_string(follower.last_index()) +
+           " instead of " + std::to_string(leader.last_index()) +
+           ". Check the previous index and term of the requests that use the tail.";
+  }
+  if (follower.commit_index < leader.commit_index) {
+    return "The follower has every entry, but the requests didn't bring it the leader's commit "
+           "index.";
+  }
+  return "The follower's log is as long as the leader's, so it was sent a wrong entry. Remember "
+         "that the "
+         "entry at log.start is only a placeholder, without a command.";
+}
+
 void expect_caught_up(TestCluster& cluster, ServerId id) {
   const std::string found = cluster.replica(id).store.get("x");
   const std::string expected = cluster.replica(cluster.leader()).store.get("x");
   ASSERT_TRUE(found == expected) << "x is " << found << " on S" << id << ", but " << expected
-                                 << " on the leader.";
+                                 << " on the leader.\n"
+                                 << cause(cluster.server(id), cluster.server(cluster.leader()));
 }
 
 void expect_no_snapshot(TestCluster& cluster, ServerId id, int behind) {

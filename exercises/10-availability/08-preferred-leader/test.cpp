@@ -35,6 +35,11 @@ TEST(ADeadPreferredServer, causes_no_outage) {
   const unsigned outage = outage_during(cluster, 1400);
   ASSERT_TRUE(outage == 0) << "S1 crashed with an up-to-date log. S2 and S3 are a majority, but "
                            << "they accepted no commands for " << outage << " of 1,400 ticks.";
+  for (int heartbeat = 0; heartbeat < 25; ++heartbeat) {
+    cluster.deliver({1, 2, 2, AppendEntriesReply{.success = false}});
+    ASSERT_TRUE(outage_during(cluster, 50) == 0)
+        << "S1 is back, but rejects every AppendEntries. S2 counted it as reachable.";
+  }
 }
 
 TEST(ALooseCable, causes_no_election) {

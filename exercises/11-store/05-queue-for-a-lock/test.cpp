@@ -69,12 +69,20 @@ TEST(AnExpiredWaiter, never_gets_the_lock) {
   store.apply("lease 3 lock=C");  // C takes the key while it is also in the queue
   store.apply("expire 3 0");
   ASSERT_EQ(holders(store), "B") << "The expiry of C's lease handed the lock back to C.";
+
+  store = with_two_waiters();
+  for (const char* command : {"door=shut", "queue 3 door=C", "expire 3 0", "del door"}) {
+    store.apply(command);
+  }
+  ASSERT_TRUE(!store.items.contains("door") && holders(store) == "A B")
+      << "C waited for two keys when its lease ended, and stayed in one of the queues.";
 }
 
 TEST(ARepeatedRequest, keeps_one_place) {
   Store store = with_two_waiters();
   store.apply("x=1");
   ASSERT_EQ(store.apply("queue 3 lock=C"), "queued");
+  ASSERT_EQ(store.apply("queue 3 lock=other"), "queued");
   ASSERT_EQ(store.apply("queue 1 lock=A"), "ok at revision 1");
   ASSERT_EQ(holders(store), "A C B");
 }
@@ -82,8 +90,8 @@ TEST(ARepeatedRequest, keeps_one_place) {
 TEST(ABadRequest, joins_no_queue) {
   Store store = with_two_waiters();
   ASSERT_EQ(store.apply("queue 9 lock=E"), "no such lease");
-  for (const char* command :
-       {"queue", "queue lock=D", "queue 4 lock", "queue 4 lock=D E", "queue 4 lock=D:"}) {
+  for (const char* command : {"queue", "queue lock=D", "queue 4 lock", "queue 4 lock=D E",
+                              "queue 4 lock=D:", "queue 4 lock:=D", "queue 9 lock=D:"}) {
     ASSERT_TRUE(store.apply(command).starts_with("error: "))
         << '"' << command << "\" should return an error.";
   }

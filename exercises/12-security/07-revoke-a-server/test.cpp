@@ -34,6 +34,14 @@ TEST(ARevokedServer, is_ignored_by_every_server) {
   for (const ServerId id : {1u, 2u, 3u}) {
     ASSERT_FALSE(accepts(cluster, id, 4)) << "S" << id << " accepted a message from S4.";
   }
+  for (const Body& body :
+       std::vector<Body>{RequestVote{0, 0, /*transfer=*/true}, RequestVoteReply{},
+                         AppendEntriesReply{}, TimeoutNow{}}) {
+    const Message forged{4, 2, 100, body};
+    cluster.deliver(forged);
+    ASSERT_TRUE(cluster.server(2).current_term < 100)
+        << "S2 accepted \"" << encode(forged) << "\" from S4.";
+  }
 }
 
 TEST(OtherServers, are_still_accepted) {
@@ -79,7 +87,8 @@ TEST(OnlyRoot, can_revoke) {
   const std::string entry = with_s4_revoked().server(1).log.back().command;
   TestCluster cluster = without_s4();
   cluster.user = "mallory";
-  ASSERT_EQ(cluster.call(1, "revoke 4"), "error: permission denied");
+  ASSERT_TRUE(cluster.call(1, "revoke 4").starts_with("error: "))
+      << "Mallory isn't root, so her \"revoke 4\" should return an error.";
   cluster.call(1, read_user_request(entry).line);
   cluster.restart(2);
   ASSERT_TRUE(accepts(cluster, 2, 4))
@@ -97,6 +106,11 @@ TEST(AVoter, cannot_be_revoked) {
   ASSERT_TRUE(cluster.call(1, "revoke 4").starts_with("rejected: "))
       << "S4's removal isn't committed, so S1 should reject the revocation.";
   ASSERT_EQ(cluster.call(2, "revoke 5"), "rejected: the leader is S1");
+
+  TestCluster growing = without_s4();
+  growing.call(1, "voters 1 2 3 4");
+  ASSERT_TRUE(growing.call(1, "revoke 4").starts_with("rejected: "))
+      << "S4 is being added and has yet to catch up, so S1 should reject the revocation.";
 }
 
 }  // namespace

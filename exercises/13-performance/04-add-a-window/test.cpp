@@ -81,9 +81,16 @@ TEST(AFullWindow, does_not_stop_heartbeats) {
       << "S3 can never open the window.";
   ASSERT_TRUE(cluster.held.size() == 2 && cluster.held_entries() == 0)
       << "In 100 ticks, S3 should get two heartbeats with no entries.";
+  const auto* heartbeat = std::get_if<AppendEntries>(&cluster.held.back().body);
+  ASSERT_TRUE(heartbeat != nullptr) << "A heartbeat should be an AppendEntries.";
   cluster.repair_link();
   cluster.run(50);
-  ASSERT_TRUE(cluster.s3_has_caught_up()) << "S3 got a heartbeat, but it didn't catch up.";
+  ASSERT_TRUE(cluster.s3_has_caught_up())
+      << "S3 got a heartbeat, but it didn't catch up. Its acknowledgments were lost, so only its "
+      << "reply to a heartbeat can open the window. That reply acknowledges the heartbeat's "
+      << "prev_log_index, which was " << heartbeat->prev_log_index << ". S3's log ends at index "
+      << cluster.server(3).last_index() << ", and S1's match_index for it is "
+      << cluster.server(1).match_index[3] << ".";
 }
 
 TEST(LostRequests, are_sent_again) {
