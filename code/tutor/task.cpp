@@ -214,8 +214,8 @@ Verdict judged(const ReadersFile& mine, const Task& task) {
   }
   if (std::string refused = too_long(*scenario); !refused.empty()) return not_yet(refused);
   const ScenarioRun run = run_scenario(*scenario);
-  if (broke(run)) return {.remarks = told(run, mine)};
-  const std::vector<Remark> errors = told(up_to(lines, run.failures()));
+  const std::vector<Remark> errors =
+      broke(run) ? told(run, mine) : told(up_to(lines, run.failures()));
   const auto answers = answers_in(run.stage().trace(), task);
   const auto asked = std::ranges::count_if(
       task.conditions, [](const Condition& condition) { return !condition.expect.empty(); });

@@ -2,11 +2,12 @@
 
 from pathlib import Path
 
+from decoding import decode
 from exercise import Exercise
 
 
 def has_text(file: Path, text: str) -> bool:
-    content = file.read_text(encoding="utf-8-sig", errors="replace")
+    content = decode(file.read_bytes())
     return "".join(content.split()) == "".join(text.split())
 
 
@@ -19,4 +20,5 @@ def is_books_code(exercise: Exercise, file: Path) -> bool:
     file in code/plain/ doesn't have that line."""
     if exercise.kind == "debug":
         return has_text(file, exercise.starter.read_text(encoding="utf-8"))
-    return bool(exercise.in_cpp) and has_text(file, exercise.solved_text())
+    is_sheet = exercise.kind in ("read", "break")  # right answers are the same for everyone
+    return not is_sheet and has_text(file, exercise.solved_text())

@@ -52,7 +52,7 @@ What to grade (default: --exercises all --levels all):
 
 Points (default: 1 for a solved exercise, and 4 to 8 for a level):
   --partial-credit        Give a share of an exercise's points for its right
-                          answers, met conditions or passed tests
+                          answers, passed tests or a scenario's progress
   --weights LIST          Points for each exercise: minutes, difficulty (1 to
                           3), or rules, as in difficulty,4a-4c=2.5,debug=0
 

@@ -1,6 +1,7 @@
 """Examines an unsolved exercise: why it failed, and how many of its parts are right."""
 
 import contextlib
+import re
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -10,18 +11,20 @@ import verdict
 from checks import Budget, Checker, Failure, checker_for
 from comparison import is_starter
 from exercise import Exercise
+from milestones import goal_of, milestone_share
 from program import text_of
 from results import Item, Parts, Reason, Result, Status
 from toolchain import Recipe
 
 SHEETS = ("read", "break")
-QUESTION_NOT_FOUND = "This question is missing from your file"  # see judged_answers.cpp
+# The messages of judged_answers.cpp for an answer that it cannot find, or tell from a remark.
+UNREADABLE = re.compile("This question is missing from your file|To explain an answer, write it")
 BAD_INPUT = 2  # the simulator's exit code
 
 
 def needs_baseline(exercise: Exercise) -> bool:
     """Whether the exercise has parts that its starter may already pass."""
-    return exercise.kind in ("scenario", "build")
+    return exercise.kind in ("scenario", "build") and not goal_of(exercise)
 
 
 def share_of(parts: Parts, baseline: int) -> float:
@@ -54,7 +57,7 @@ def examine_text(checker: Checker, exercise: Exercise, file: Path,
         asked = replace(exercise, kind="read") if is_sheet else exercise
         answer = verdict.ask_the_judge(asked, text_of(file), exercise.file, checker.simulate)
         if marks := [one for one in answer["remarks"] if one["kind"] in ("right", "wrong")]:
-            is_damaged = any(QUESTION_NOT_FOUND in line for one in marks for line in one["under"])
+            is_damaged = any(UNREADABLE.search(line) for one in marks for line in one["under"])
             return (Reason.UNREADABLE if is_damaged else Reason.WRONG,
                     Parts(sum(one["kind"] == "right" for one in marks), len(marks),
                           "answers" if is_sheet else "conditions"))
@@ -64,6 +67,19 @@ def examine_text(checker: Checker, exercise: Exercise, file: Path,
         if done.code == BAD_INPUT:
             return Reason.UNREADABLE, None
     return Reason.WRONG, None
+
+
+def scenario_share(checker: Checker, exercise: Exercise, text: str) -> float:
+    """If a statement ends the run, the lines before it still earn their credit."""
+    remarks = verdict.ask_the_judge(exercise, text, exercise.file, checker.simulate)["remarks"]
+    if met := [one["kind"] == "right" for one in remarks if one["kind"] in ("right", "wrong")]:
+        return milestone_share(exercise, met)
+    places = re.findall(rf"(?m)^{re.escape(exercise.file)}:(\d+):",
+                        "\n".join(one["says"] for one in remarks))
+    if not places:
+        return 0
+    before = "\n".join(text.split("\n")[:int(places[-1]) - 1])
+    return scenario_share(checker, exercise, before) if before != text else 0
 
 
 def examine(checker: Checker, exercise: Exercise, result: Result, baseline: int | None) -> Result:
@@ -77,7 +93,12 @@ def examine(checker: Checker, exercise: Exercise, result: Result, baseline: int 
     result = replace(result, parts=parts, cpu_seconds=result.cpu_seconds + checker.cpu_seconds)
     if is_starter(exercise, file):
         return replace(result, cause=Reason.UNCHANGED)
-    share = share_of(parts, baseline) if parts and baseline is not None else 0
+    share = 0.0
+    if baseline is not None and goal_of(exercise):
+        if result.status == Status.FAILED and reason == Reason.WRONG:
+            share = scenario_share(checker, exercise, text_of(file))
+    elif baseline is not None and parts:
+        share = share_of(parts, baseline)
     return replace(result, cause=reason, share=share)
 
 

@@ -1,6 +1,5 @@
 """Recognizes which piece of work a file is, when it is not at its path in my/."""
 
-import codecs
 import copy
 import re
 from collections import Counter
@@ -8,6 +7,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from pathlib import PurePosixPath
 
+from decoding import decode
 from file_names import original_name, uploaded_name
 from sources import Entry, Malformed
 
@@ -50,8 +50,7 @@ def text_in(entry: Entry) -> str:
         content = entry.read()
     except Malformed:
         return ""
-    is_utf16 = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    return content.decode("utf-16" if is_utf16 else "utf-8-sig", errors="replace")
+    return decode(content)
 
 
 def long_lines(text: str) -> set[str]:

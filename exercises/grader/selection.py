@@ -20,7 +20,7 @@ class UsageError(Exception):
 
 def parts_of(lists: Sequence[str]) -> Iterator[str]:
     for text in lists:
-        yield from re.split(r"[,\s]+", re.sub(r"\s*[-–]\s*", "-", text).strip(", "))
+        yield from re.split(r"[,\s]+", re.sub(r"\s*[-–]\s*", "-", text.lower()).strip(", "))
 
 
 def select(option: str, lists: Sequence[str], numbers: Sequence[str]) -> set[str]:

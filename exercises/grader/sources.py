@@ -19,6 +19,7 @@ from pathlib import Path, PurePosixPath
 from typing import IO
 
 from carried import BROWSER_RAFT, HEADING, own_raft_in
+from decoding import decode
 from execution import MB
 from exercise import Exercise
 
@@ -186,7 +187,7 @@ class ArchiveReader:
 def list_export(entry: Entry, exercises: Iterable[Exercise]) -> list[Entry]:
     """The answers and the Raft in a file from "Export progress". Its results are ignored."""
     try:
-        export = json.loads(entry.read())
+        export = json.loads(decode(entry.read()))
         if export[HEADING] == 1:
             texts = {PurePosixPath(exercise.name, exercise.file):
                      export["exercises"].get(exercise.name, {}).get("mine")

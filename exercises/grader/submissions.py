@@ -6,6 +6,7 @@ from contextlib import ExitStack
 from dataclasses import dataclass, field
 from pathlib import Path, PurePosixPath
 
+from decoding import compilable
 from execution import MB
 from exercise import Exercise
 from extension import bug_notice
@@ -14,7 +15,7 @@ from languages import (BY_FILE, KNOWN_FILES, OTHER_LANGUAGE, OWN_RAFT, Detection
                        own_raft_work)
 from layout import Layout
 from locations import ROOT
-from own_command import LANGUAGES, Language
+from own_command import LANGUAGES, SOURCE_SUFFIXES, Language
 from recognition import Recognizer, Work
 from results import Status
 from sources import Entry, Malformed
@@ -146,6 +147,8 @@ class Unpacker:
             size += len(content)
             if size > MAX_COPIED_SIZE:
                 raise too_large
+            if entry.path.suffix in SOURCE_SUFFIXES:
+                content = compilable(content, entry.path.suffix)
             write_copy(submission.workspace / "my", entry.path, content)
             submission.files.add(entry.path)
         if skipped := [f"{path} ({problem})" for path, problem in submission.rejected.items()

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import builds
 import crashes
+from conversion import convert_cpp
 from exercise import EXERCISES, MY
 from heard import Heard
 from look import working, wrapped
@@ -141,6 +142,7 @@ def build(sanitize=False):
         return ""
     builds.build_shared_code("own-raft-battery")
     target = SANITIZED.name if sanitize else PROGRAM.name
+    convert_cpp(MINE.parent)
     with working("compiling ..."):
         code, said = make(target)
     if code != 0:

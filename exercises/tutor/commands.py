@@ -11,7 +11,7 @@ from buggy_program import write_buggy_program
 from exercise import KINDS, MEDALS, chapter_name, set_aside
 from hints import give_hint, help_with
 from locations import localized
-from look import page, rule, style, width, working, wrapped
+from look import compact, fits, page, rule, style, width, working, wrapped
 from main_path import main_path, more_exercises, order_after
 from program import CannotTell, known, text_of
 from setting import give_compile_flags, homes_of_types
@@ -33,6 +33,7 @@ def find(exercises, book, word):
         if not found:
             raise Refused("you have solved every exercise; './learn exercise check' rechecks them")
         return found
+    word = word.lower()
     exact = [e for e in exercises if word in (e.label, e.number, e.name, e.folder.name)]
     near = exact or [e for e in exercises if word.strip("/") in e.name]
     if not near:
@@ -122,33 +123,36 @@ def line_of(exercise, progress, is_next):
 
 
 def show(exercise, keys=False):
-    print(rule(f"{exercise.label}  {exercise.title}"))
-    print(style(wrapped(f"{exercise.kind}: {KINDS[exercise.kind]}"), "dim"))
+    title = rule(f"{exercise.label}  {exercise.title}")
+    task = f"{title}\n{task_text(exercise)}"
+    command = localized(f"./learn exercise run {exercise.label}")
+    steps = f"Edit   {style(known(exercise.mine), 'bold')}\n" + (
+        "The tutor checks the file every time you save it." if keys else
+        f"Check  {command}     (or: watch, hint, reset)")
+    rows_below = 7 if keys else 4  # the steps, the keys of `watch`, and the cursor
+    if fits(task, rows_below):
+        print(f"{task}\n\n{steps}")
+    elif fits(compact(task), rows_below):
+        print(f"{compact(task)}\n\n{steps}")
+    else:
+        print(f"{task}\n\n{title}\nScroll up for the start of the task.\n{steps}")
+
+
+def task_text(exercise) -> str:
     chapter = int(exercise.chapter[:2])
     taught = (f'see chapter {chapter}, "{exercise.section}"' if exercise.section else
               f"uses all of chapter {chapter}")
-    print(style(wrapped(f"Difficulty {exercise.difficulty}; about {exercise.minutes} minutes; "
-                        f"{taught}"), "dim"))
-    print("\n" + page(exercise.goal()))
-    print_homes(exercise)
+    lines = [style(wrapped(f"{exercise.kind}: {KINDS[exercise.kind]}"), "dim"),
+             style(wrapped(f"Difficulty {exercise.difficulty}; about {exercise.minutes} minutes; "
+                           f"{taught}"), "dim"),
+             "", page(exercise.goal())]
+    if exercise.in_cpp and (homes := homes_of_types(exercise.starter)):
+        lines += ["", "Your file uses these declarations:"]
+        lines += [style(f"  {', '.join(names)}: {file}", "dim") for file, names in homes.items()]
     if exercise.kind in ("read", "break"):
-        print("\n" + wrapped("The questions are in the file below. Write each answer after the "
-                             "`=` at the end of its line."))
-    file = style(known(exercise.mine), "bold")
-    if keys:
-        print(f"\nEdit   {file}\nThe tutor checks the file every time you save it.")
-    else:
-        command = localized(f"./learn exercise run {exercise.label}")
-        print(f"\nEdit   {file}\nCheck  {command}     (or: watch, hint, reset)")
-
-
-def print_homes(exercise):
-    """Where the types and functions live that the reader's file uses."""
-    homes = homes_of_types(exercise.starter) if exercise.in_cpp else {}
-    if homes:
-        print("\nYour file uses these declarations:")
-    for header, names in homes.items():
-        print(style(f"  {', '.join(names)}: {header}", "dim"))
+        lines += ["", wrapped("The questions are in the file below. Write each answer after the "
+                              "`=`.")]
+    return "\n".join(lines)
 
 
 # ---- working

@@ -196,6 +196,11 @@ class Exercise:
         lines = HELP.split(self.text("exercise.md"))[0].splitlines()
         return SCENARIO.sub(self.command, "\n".join(lines[1:]).strip())
 
+    def figures(self) -> str:
+        """What an answer sheet asks about: the page's figures as text, or else the whole task."""
+        blocks = SCENARIO.finditer(self.text("exercise.md"))
+        return "".join(figure_as_text(block[0]) for block in blocks) or self.goal()
+
     def command(self, found):
         named = found[1] or found[2]
         path = named[1:] if named.startswith("/") else f"exercises/{self.name}/{named}"
@@ -270,12 +275,12 @@ def chapter_name(chapter):
     return heading[1] if heading else chapter[3:].capitalize()
 
 
-def set_aside(file):
+def set_aside(file, suffix="before-reset"):
     """Gives the reader's file another name, beside those that were set aside before."""
-    number, kept = 1, file.with_name(file.name + ".before-reset")
+    number, kept = 1, file.with_name(f"{file.name}.{suffix}")
     with locked(file.parent):    # or two commands could choose the same name
         while kept.exists():
             number += 1
-            kept = file.with_name(f"{file.name}.before-reset-{number}")
+            kept = file.with_name(f"{file.name}.{suffix}-{number}")
         file.replace(kept)
     return kept

@@ -1,6 +1,5 @@
 """The JDK's version check, and the build of a Raft that uses the Java starter."""
 
-import codecs
 import contextlib
 import re
 import shutil
@@ -8,6 +7,7 @@ import tempfile
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
+from decoding import decode
 from program import CannotTell, perform
 
 VERSION = 17
@@ -51,12 +51,6 @@ def jdk_problem() -> str:
         "download one from https://adoptium.net, and put its bin directory first in your PATH.")
 
 
-def as_utf8(source: bytes) -> bytes:
-    """Without a byte order mark. A comment in a legacy encoding must not fail the build."""
-    is_utf16 = source.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    return source.decode("utf-16" if is_utf16 else "utf-8-sig", errors="replace").encode()
-
-
 @contextlib.contextmanager
 def staged(folder: Path, files: Iterable[Path]) -> Iterator[Path]:
     """Yields a directory in which to run BUILD, with copies of the sources among `files`, because
@@ -74,7 +68,7 @@ def staged(folder: Path, files: Iterable[Path]) -> Iterator[Path]:
                 copy = stage / file.relative_to(folder)
                 copy.parent.mkdir(parents=True, exist_ok=True)
                 with contextlib.suppress(FileNotFoundError):  # an editor that saves by renaming
-                    copy.write_bytes(as_utf8(file.read_bytes()))
+                    copy.write_bytes(decode(file.read_bytes()).encode())
         yield stage
         if not (stage / CLASSES / "Raft.class").exists():  # or we would grade an outdated class
             raise CannotTell("Raft.java must declare the class Raft, without a `package` line. For "

@@ -54,6 +54,16 @@ def width():
     return min(shutil.get_terminal_size((80, 24)).columns, 88)
 
 
+def fits(text: str, spare_rows: int) -> bool:
+    """Whether the first line of the text will still be on the screen after these further rows."""
+    return not is_screen() or text.count("\n") + spare_rows < shutil.get_terminal_size().lines
+
+
+def compact(text: str) -> str:
+    """Without the blank lines around indented blocks."""
+    return re.sub(r"(?m)^(    .*\n)\n(?! )", r"\1", re.sub(r"(?m)^(\S.*\n)\n(?=    )", r"\1", text))
+
+
 def page(markdown):
     """Markdown as it reads in a terminal: paragraphs are wrapped, code is not, headings and
     emphasis are shown."""

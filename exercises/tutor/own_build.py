@@ -9,9 +9,10 @@ from pathlib import Path
 
 import java_build
 from battery import TICK, wait_for
+from conversion import convert_sources
 from heard import Heard, cut
 from look import working, wrapped
-from own_command import Command, language_of, walk
+from own_command import SOURCE_SUFFIXES, Command, language_of, walk
 from program import CannotTell, Done, perform, running
 
 MAX_MESSAGE_LINES = 30
@@ -57,6 +58,8 @@ def build(command: Command, meanwhile: Callable[[], None] = lambda: None) -> Non
     command.check_directory()
     if missing := missing_tool(command):
         raise CannotTell(missing)
+    if command.build != java_build.BUILD:  # which compiles converted copies
+        convert_sources(file for file in command.watched_files() if file.suffix in SOURCE_SUFFIXES)
     if not command.build:
         return
     with build_directory(command.build, command.directory) as directory:

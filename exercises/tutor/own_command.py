@@ -17,6 +17,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 import java_build
+from decoding import compilable
 from locations import HOME, INSTALLED, MY, ROOT, for_shell
 from program import CannotTell
 from shared_files import write_atomically
@@ -180,7 +181,8 @@ def remember(command: Command) -> Command:
 def remembered() -> Command | None:
     """The reader's command, or None if they write C++ or have not started."""
     if REMEMBERED.exists():
-        lines = REMEMBERED.read_text(encoding="utf-8-sig", errors="surrogateescape").splitlines()
+        content = compilable(REMEMBERED.read_bytes(), REMEMBERED.suffix)  # a path keeps its bytes
+        lines = content.decode("utf-8-sig", errors="surrogateescape").splitlines()
         if lines and lines[0].strip():
             options = dict(line.strip().partition(" ")[::2] for line in lines[2:])
             limit = options.get("--build-time-limit", str(BUILD_SECONDS))

@@ -1,6 +1,5 @@
 """Calling the raft program and the compiler, and what came of a try."""
 
-import codecs
 import contextlib
 import fcntl
 import functools
@@ -16,6 +15,7 @@ import time
 from dataclasses import dataclass
 from pathlib import Path
 
+from decoding import decode
 from exercise import ROOT
 from heard import Heard, hear
 from locations import INSTALLED, MY, for_shell, localized
@@ -27,7 +27,6 @@ RAFT = Path(os.environ.get("RAFT_PROGRAM", BUILD / "bin/raft"))
 SECONDS = 120                    # by the clock: even on a machine with much other work
 SAID_AS = "RAFT_PROGRAM_NAME"    # how the raft program calls itself: as the reader does
 END = "= the end"                # the last line of a report: the program has not ended before
-BYTE_ORDER_MARKS = ((codecs.BOM_UTF16_LE, "UTF-16LE"), (codecs.BOM_UTF16_BE, "UTF-16BE"))
 
 
 @dataclass(frozen=True)
@@ -67,16 +66,8 @@ def limit(limits):
 
 
 def text_of(file):
-    """The reader's file, in UTF-8 or in the encoding that its byte order mark names."""
-    with file.open("rb") as opened:
-        start = opened.read(4)
-    encoding = next((name for mark, name in BYTE_ORDER_MARKS if start.startswith(mark)), "UTF-8")
-    try:
-        text = file.read_text(encoding=encoding).removeprefix("\ufeff")
-    except UnicodeDecodeError as problem:
-        line = problem.object[:problem.start].count(b"\n") + 1
-        raise CannotTell(f"{known(file)}:{line}: byte {problem.start + 1} is not valid {encoding}. "
-                         "Save the file as UTF-8.")
+    """The reader's file, however their editor saved it."""
+    text = decode(file.read_bytes())
     if "\0" in text:
         raise CannotTell(f"{known(file)} contains NUL bytes, so it isn't UTF-8 text. Save the file "
                          "as plain text in UTF-8.")

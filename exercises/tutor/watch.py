@@ -11,7 +11,7 @@ import commands
 import own_build
 import own_command
 import own_raft
-from look import clear, rule, style
+from look import clear, compact, page, rule, style
 from program import CannotTell, known
 from saves import Saves
 
@@ -124,6 +124,8 @@ class Watch:
         self.try_it() if file.exists() else print("The file is missing. Press r for a new one.")
 
     def try_it(self):
+        if self.exercise.kind in ("read", "break"):
+            print(compact(page(self.exercise.figures())) + "\n")
         commands.attempt(self.exercise, self.book, self.exercises, keys=True)
 
     def hint(self):

@@ -437,19 +437,24 @@ class InTheTerminal(unittest.TestCase):
                            ("06-cluster/02-longest-silence", "silence.raft")):
             self.house.solve(name)
             text = (self.house.mine(name) / file).read_text(encoding="utf-8")
-            for encoding, newline in (("utf-8", "\r\n"), ("utf-16-le", "\r\n"),
-                                      ("utf-16-be", "\r")):
-                (self.house.mine(name) / file).write_text("\ufeff" + text, encoding=encoding,
+            for mark, encoding, newline in (
+                    ("\ufeff", "utf-8", "\r\n"), ("\ufeff", "utf-16-le", "\r\n"),
+                    ("\ufeff", "utf-16-be", "\r"), ("", "utf-16-le", "\n"), ("", "cp1252", "\r\n")):
+                (self.house.mine(name) / file).write_text(f"{mark}# Zoë\n{text}", encoding=encoding,
                                                           newline=newline)
                 done = self.house.tutor("run", name)
                 self.assertEqual(done.returncode, 0, (name, encoding, done.stdout, done.stderr))
 
-    def test_utf_16_without_a_byte_order_mark_is_rejected_with_the_reason(self):
-        name = "01-background/02-broken-cable"
-        self.house.solve(name)
-        file = self.house.mine(name) / "answers.txt"
-        file.write_text(file.read_text(encoding="utf-8"), encoding="utf-16-le")
-        self.assertIn("answers.txt contains NUL bytes", self.house.tutor("run", name).stderr)
+    def test_a_source_that_python_cannot_read_is_converted_and_the_original_is_kept(self):
+        self.house.tutor("start", "own-raft", "--language", "python")
+        file = self.house.mine("own-raft") / "raft.py"
+        text = "# Zoë\n" + (ROOT / "tests/exercises/python/raft.py").read_text(encoding="utf-8")
+        for encoding, backup in (("cp1252", ".py.before-utf8"), ("utf-16", ".py.before-utf8-2")):
+            file.write_text(text, encoding=encoding)
+            done = self.house.tutor("run", "own-raft", "--level", "1")
+            self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+            self.assertEqual(file.read_text(encoding="utf-8"), text)
+            self.assertEqual(file.with_suffix(backup).read_text(encoding=encoding), text)
 
     def test_an_ascii_locale_does_not_crash_the_tutor(self):
         with mock.patch.dict(os.environ, LC_ALL="C", PYTHONCOERCECLOCALE="0", PYTHONUTF8="0"):
@@ -494,9 +499,8 @@ class InTheTerminal(unittest.TestCase):
         (self.house.root / "my").unlink()
         mine = self.house.mine("02-election/03-split-vote")
         mine.mkdir(parents=True)
-        (mine / "task.raft").write_bytes(b"servers 5\n\xff\n")
-        self.assertIn("task.raft:2: byte 11 is not valid UTF-8",
-                      self.house.tutor("run", "2.3").stderr)
+        (mine / "task.raft").write_bytes(b"PK\3\4\0\0\xff\n")
+        self.assertIn("task.raft contains NUL bytes", self.house.tutor("run", "2.3").stderr)
 
     def test_a_pipe_that_closes_early_is_no_mistake(self):
         for words in ("", "--help", "start 1.2"):

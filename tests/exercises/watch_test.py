@@ -19,9 +19,9 @@ NAME = "02-election/03-split-vote"
 class Terminal:
     """A tmux server of our own, so that no other session is touched."""
 
-    def __init__(self, command):
+    def __init__(self, command, rows=45):
         self.socket = f"watch-{uuid.uuid4().hex[:8]}"
-        self.tmux("-f", "/dev/null", "new-session", "-d", "-x", "80", "-y", "45", command)
+        self.tmux("-f", "/dev/null", "new-session", "-d", "-x", "80", "-y", str(rows), command)
 
     def tmux(self, *words):
         return subprocess.run(["tmux", "-L", self.socket, *words], encoding="utf-8",
@@ -77,6 +77,15 @@ class Watch(unittest.TestCase):
         self.terminal.wait_for("Write a scenario in which all five servers vote")
         self.terminal.press("n")
         self.terminal.wait_for("Edit +my/03-replication/01-who-knows/")
+
+    def test_a_sheet_keeps_its_title_and_its_figure_on_40_rows(self):
+        terminal = Terminal(f"RAFT_PROGRAM={RAFT} {sys.executable} -B {self.house.main} watch 1A",
+                            rows=40)
+        self.addCleanup(terminal.close)
+        self.assertRegex(terminal.wait_for("q quit"), r"\A1a  Trace a split brain")
+        terminal.press("r")
+        self.assertRegex(terminal.wait_for(r"(?s)Not yet.*q quit"),
+                         r"(?s)\(A\) Before the partition.*x=1, x=3, y=7, z=9")
 
     def test_the_books_solution_is_compared_with_once_there_is_one(self):
         self.terminal.press("d")

@@ -2,7 +2,10 @@
 """Partial credit, weights, editions, and the reasons that reports give for lost points."""
 
 import csv
+import re
+import tomllib
 import unittest
+from pathlib import Path
 
 from classroom import EXERCISES, Classroom, path_of, result_of, solutions, starters
 
@@ -58,6 +61,35 @@ class Text(Marking):
         self.assertEqual(rows["idle"]["points"], "0")
         self.assertTrue(0 < float(rows["close"]["points"]) < 1, rows["close"])
 
+    def test_labels_may_be_in_capitals(self):
+        self.assertEqual(self.parse("--exercises", "1A-1B", "--weights", "1A=2.5").weights["1.2"],
+                         2.5)
+
+    def test_encodings_remarks_and_copied_scenarios(self):
+        sheet = "# Zoë Müller\n" + EXERCISES["1.2"].solved_text()
+        self.room.add("zoe", {path_of("1.2"): sheet.encode("cp1252"),
+                              path_of("2.3"): EXERCISES["2.3"].solved_text().encode("utf-16")}
+                      | edited("2.1", "win = 1", "win = 1, as 3 are a majority"))
+        zoe = self.rows("--exercises", "1a,2a,2b")["zoe"]
+        self.assertEqual(zoe["points"], "2")
+        self.assertIn("Unreadable: 2a (5 of 6 answers passed).", zoe["details"])
+        self.assertIn("Same as the book's code: 2b.", zoe["details"])
+
+    def test_reaching_the_goal_earns_more_than_missing_it(self):
+        runs = tomllib.loads(Path(__file__).with_name("progress.toml").read_text(encoding="utf-8"))
+        path = {one.label: one for one in EXERCISES.values() if one.step and one.kind == "scenario"}
+        self.assertEqual(set(runs), set(path))
+        for label, exercise in path.items():
+            setup = re.findall(r"(?m)^(?:servers|node|batch) .*\n", exercise.starter_text())
+            for student, steps in runs[label].items():
+                text = "".join(setup) + steps.replace("; ", "\n")
+                self.room.add(student, {path_of(exercise.number): text})
+        rows = self.rows("--exercises", ",".join(path), "--partial-credit")
+        for label in path:
+            points = [float(rows[student][f"exercise {label}"]) for student in runs[label]]
+            self.assertEqual(points[0], 0, label)
+            self.assertEqual(points, sorted(set(points)), label)
+
     def test_later_weights_override_earlier_ones(self):
         weights = self.parse("--weights", "minutes, 4=2", "--weights", "debug=0,4a = 2.5").weights
         self.assertEqual([weights[number] for number in ("1.1", "4.18", "4.16", "4.1")],
@@ -80,7 +112,8 @@ class Text(Marking):
 
 class Code(Marking):
     def test_passed_tests_earn_credit_and_the_books_code_is_noted(self):
-        self.room.add("copy", edited("2.2", "  ", "\t"))
+        self.room.add("copy", {path: text.encode("utf-16")
+                               for path, text in edited("2.2", "  ", "\t").items()})
         self.room.add("idle", {path_of("2.2"): EXERCISES["2.2"].starter_text() + "// later\n"})
         self.room.add("close", edited("2.2", " || mine.voted_for == candidate", ""))
         rows = self.rows("--exercises", "2.2", "--partial-credit")
