@@ -28,7 +28,8 @@ extensions = ["made_into", "myst_parser", "breathe", "sphinx_copybutton", "listi
               "picture", "one_page", "reports", "tuning", "furo_repair", "root_links",
               "omitted_links", "removed_pages", "pdf_links", "own_raft_editor", "curve_table",
               "github_markdown", "checkpoint", "volumes", "volume_links", "pdf_contents",
-              "section_search", "idea_index", "plain_reference", "public_header", "typing_steps"]
+              "section_search", "idea_index", "plain_reference", "public_header", "typing_steps",
+              "guided"]
 for_epub = tags.has("for_epub")  # noqa: F821, Sphinx provides it
 bound = for_epub or tags.has("for_pdf")  # noqa: F821, between covers, and read in order
 root_doc = "docs/epub" if bound else "docs/index"
@@ -68,7 +69,7 @@ html_context = {"address": html_baseurl.rstrip("/")}
 html_static_path = ["_epub"] if for_epub else (
     ["_static"] + repaired(Path(furo.__file__).parent, BOOK / "furo"))
 html_favicon = None if bound else "_static/icon.svg"
-html_css_files = ["type.css", "book.css", "pictures.css", "print.css"]
+html_css_files = ["type.css", "book.css", "pictures.css", "guided.css", "print.css"]
 html_js_files = [(name, {"defer": "defer"})
                  for name in ("predictions.js", "edges.js", "listings.js", "playgrounds.js",
                               "terms.js", "present.js")]

@@ -1,8 +1,10 @@
 /**
- * A guided run (docs/authoring.md): a list of steps, and a figure that stays in view and shows the
- * step that is being read. It shows that step's frame (docs/_ext/pictures/frames.py) or, once the
- * reader has opened the player, its moment. On a slide, only the player changes the step.
+ * A guided run (docs/authoring.md): numbered steps, and a figure that stays in view and shows the
+ * step that is being read. It shows that step's frame or, once the reader has opened the player,
+ * its moment. On a slide, nothing scrolls, and the slide handles the keys.
  */
+
+import { GuideViewer } from './guide_viewer.js';
 
 /** @type {WeakMap<Element, Guide>} */
 const guides = new WeakMap();
@@ -19,18 +21,24 @@ export function guideOf(root) {
 class Guide {
   /** @param {Element} root */
   constructor(root) {
-    this.list = root.querySelector(':scope > ol');
-    this.steps = [...this.list.children];
-    this.links = this.steps.map((step) =>
-      /** @type {HTMLElement} */ (step.querySelector('a.moment')));
-    /** @type {HTMLElement} */
-    this.player = root.querySelector('.figure');
-    /** @type {HTMLElement | null} */
-    this.frames = root.querySelector('.guide-frames');
+    /** @type {(selector: string) => HTMLElement[]} */
+    const all = (selector) => /** @type {HTMLElement[]} */ ([...root.querySelectorAll(selector)]);
+    this.root = root;
+    this.steps = all('.guide-steps > ol > li');
+    /** The steps, and the paragraphs and predictions between them, which keep the last frame. */
+    this.stops = all('.guide-steps > ol > li, .guide-steps > :not(ol)');
+    /** The player's moment for each step. A frame from another run has none. */
+    this.moments = this.steps.map((step) =>
+      step.querySelector('a.moment')?.getAttribute('data-moment') ??
+        step.querySelector('.guide-frame')?.getAttribute('data-event'));
+    [this.player] = all('.figure');
+    const [viewer] = all('.guide-viewer');
+    this.viewer = viewer && new GuideViewer(viewer, all('.guide-frame'), this);
     /** @type {any} The Figure of figure.js, once it is loaded. */
     this.figure = null;
-    this.current = 0;
-    /** The step that was at the reading line after the last scroll. */
+    /** Positions in `stops` and in `steps`. */
+    [this.stop, this.step] = [0, 0];
+    /** The stop that was at the reading line after the last scroll. */
     this.lastRead = 0;
     this.isOnPage = !root.closest('.slide');
     this.#mark(0);
@@ -40,84 +48,119 @@ class Guide {
   /** @param {any} figure the player, which will stop at each step */
   attach(figure) {
     this.figure = figure;
-    const stops = this.links.map((link) => parseInt(link.dataset.moment, 10));
+    const events = this.moments.map((moment) => parseInt(moment, 10));
     const hasOwnOpening = !this.player.matches('.has-still:not([data-at])');
-    if (this.current > 0 || !hasOwnOpening) figure.show(stops[this.current]);
-    figure.stopAt(stops, (/** @type {number} */ n) => {
-      const index = Math.max(0, stops.findLastIndex((stop) => stop <= n));
-      if (index === this.current || this.player.hidden) return;
-      this.#mark(index);
-      if (this.isOnPage && this.#isBeside) this.#reveal(index);
+    if (events[this.step] && (this.step > 0 || !hasOwnOpening)) figure.show(events[this.step]);
+    figure.stopAt(events.filter(Boolean), (/** @type {number} */ n) => {
+      const step = Math.max(events.findIndex(Boolean), events.findLastIndex((event) => event <= n));
+      if (events[step] === events[this.step] || this.player.hidden) return;
+      this.#mark(this.stops.indexOf(this.steps[step]));
+      if (this.isOnPage && this.#isBeside) this.#scrollToStop();
     });
+  }
+
+  /**
+   * @param {number} by 1 for the next stop, or -1 for the previous one
+   * @returns {boolean} whether there is such a stop
+   */
+  move(by) {
+    if (!this.stops[this.stop + by]) return false;
+    this.#goTo(this.stop + by);
+    return true;
+  }
+
+  /** @param {number} step counted from 0 */
+  goToStep(step) {
+    this.#goTo(this.stops.indexOf(this.steps[step]));
+  }
+
+  /** @param {number} stop */
+  #goTo(stop) {
+    this.#select(stop);
+    this.viewer?.announce(this.stops[stop].innerText);
+    if (this.isOnPage) this.#scrollToStop();
   }
 
   #followReader() {
     addEventListener('scroll', () => this.#scrolled(), { passive: true });
+    // In the capture phase, because the theme turns the page on these keys.
+    addEventListener('keydown', (event) => this.#onKey(event), { capture: true });
     this.#scrolled();
-    this.links.forEach((link, index) => {
-      link.addEventListener('click', () => this.#select(index));
-      link.addEventListener('focus', () => {
-        this.#select(index);
-        if (link.matches(':focus-visible')) this.#scrollToLine(index);
+    this.stops.forEach((element, stop) => {
+      element.addEventListener('click', () => this.#select(stop));
+      element.addEventListener('focusin', () => {
+        if (stop !== this.stop && element.querySelector(':focus-visible')) this.#goTo(stop);
       });
     });
   }
 
+  /** @param {KeyboardEvent} event */
+  #onKey(event) {
+    const by = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    if (!by || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    const focused = /** @type {Element} */ (event.target);
+    if (focused.closest('input, textarea, select, pre, .figure, .trial')) return;
+    const { top, bottom } = this.root.getBoundingClientRect();
+    if (bottom < 0 || top > innerHeight) return;
+    event.preventDefault();
+    event.stopPropagation();
+    this.move(by);
+  }
+
   #scrolled() {
-    const index = this.#stepAtLine();
-    if (index === this.lastRead) return;
-    this.lastRead = index;
-    if (this.player.hidden || this.#isBeside) this.#select(index);
+    const stop = this.#stopAtLine();
+    if (stop === this.lastRead) return;
+    this.lastRead = stop;
+    if (this.player.hidden || this.#isBeside) this.#select(stop);
   }
 
   /** Whether the steps are beside the figure, rather than below it. */
   get #isBeside() {
-    return getComputedStyle(this.list.parentElement).display === 'grid';
+    return getComputedStyle(this.root).display === 'grid';
   }
 
-  /** Where we assume that the reader is looking, in pixels from the top of the window. */
-  get #readingLine() {
-    const isCovered = this.frames && !this.#isBeside;
-    const top = isCovered
-      ? this.frames.offsetHeight + (parseFloat(getComputedStyle(this.frames).top) || 0) : 0;
-    return top + 0.4 * (innerHeight - top);
+  /** Where the room for the steps begins, in pixels from the top of the window. */
+  get #textTop() {
+    const sticky = this.#isBeside ? this.player.parentElement : this.viewer?.root.parentElement;
+    if (!sticky) return 0;
+    const top = parseFloat(getComputedStyle(sticky).top) || 0;
+    return this.#isBeside ? top : top + sticky.offsetHeight;
   }
 
-  #stepAtLine() {
-    const line = this.#readingLine;
-    return Math.max(0, this.steps.findLastIndex((step) => step.getBoundingClientRect().top < line));
+  #stopAtLine() {
+    const top = this.#textTop;
+    const line = top + Math.min(0.4 * (innerHeight - top), this.#isBeside ? 200 : 120);
+    return Math.max(0, this.stops.findLastIndex((stop) => stop.getBoundingClientRect().top < line));
   }
 
-  /** @param {number} index */
-  #scrollToLine(index) {
-    const { top, height } = this.steps[index].getBoundingClientRect();
-    scrollBy({ top: top + 0.4 * height - this.#readingLine, behavior: 'instant' });
-    this.lastRead = this.#stepAtLine();
+  #scrollToStop() {
+    // A figure that is in view sticks where it is, so that Next stays under the pointer.
+    const figure = this.player.parentElement;
+    const place = figure.getBoundingClientRect();
+    if (place.top > this.#textTop && place.bottom < innerHeight)
+      figure.style.setProperty('--pinned', `${(100 * place.top) / innerHeight}vh`);
+    const { top } = this.stops[this.stop].getBoundingClientRect();
+    scrollBy({ top: top - this.#textTop - (this.#isBeside ? 64 : 12), behavior: 'instant' });
+    this.lastRead = this.#stopAtLine();
   }
 
-  /** @param {number} index */
-  #reveal(index) {
-    this.steps[index].scrollIntoView({ block: 'nearest', behavior: 'instant' });
-    this.lastRead = this.#stepAtLine();
-  }
-
-  /** @param {number} index */
-  #select(index) {
-    this.#mark(index);
+  /** @param {number} stop */
+  #select(stop) {
+    this.#mark(stop);
     // Scrolling must not close a cluster that the reader has taken over.
     if (this.player.classList.contains('is-tried')) return;
-    this.figure?.showMoment(this.links[index].dataset.moment);
+    const moment = this.moments[this.step];
+    if (moment) this.figure?.showMoment(moment);
+    else globalThis.raftStillOf(this.player)?.showPlayer(false);
   }
 
-  /** @param {number} index */
-  #mark(index) {
-    this.current = index;
-    for (const step of this.steps) step.removeAttribute('aria-current');
-    this.steps[index].setAttribute('aria-current', 'step');
-    const frame = this.frames?.querySelectorAll('.guide-frame')[index];
-    if (!frame) return;
-    this.frames.querySelector('.is-current').classList.remove('is-current');
-    frame.classList.add('is-current');
-    this.frames.style.setProperty('--cursor', frame.getAttribute('data-cursor'));
+  /** @param {number} stop */
+  #mark(stop) {
+    this.stops[this.stop].removeAttribute('aria-current');
+    this.stops[stop].setAttribute('aria-current', 'step');
+    this.stop = stop;
+    this.step = Math.max(0, this.steps.findLastIndex((step) => this.stops.indexOf(step) <= stop));
+    this.root.classList.toggle('is-other-run', !this.moments[this.step]);
+    this.viewer?.show(this.step);
   }
 }

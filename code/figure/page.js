@@ -36,6 +36,7 @@ function figureOf(box) {
 
 // The presentation view (docs/_static/present) plays its figures step by step.
 globalThis.raftFigureOf = figureOf;
+globalThis.raftGuideOf = guideOf;
 globalThis.raftStillOf = (box) => stills.get(box);
 
 async function make(box) {
@@ -133,7 +134,7 @@ for (const link of document.querySelectorAll('a.moment')) {
   link.addEventListener('focus', hint);
   link.addEventListener('click', (event) => {
     event.preventDefault();
-    if (box.hidden && guided?.querySelector('.guide-frames')) return; // guide.js shows the frame
+    if (box.hidden && guided?.querySelector('.guide-viewer')) return; // guide.js shows the frame
     keep(id, moment);
     stills.get(box)?.showPlayer(true);
     if (guided) bring(box);
@@ -156,6 +157,7 @@ async function openAddress() {
   const [, id, moment] = /^#([^@]+)@(.*)$/.exec(location.hash) ?? [];
   if (!id) return;
   const box = boxIn(id);
+  if (!box) document.getElementById(id)?.scrollIntoView(); // where its replacement is
   if (!box) return warn('This link points to a figure that is not on this page.');
   stills.get(box)?.showPlayer(true);
   box.scrollIntoView({ block: 'center', behavior: 'instant' });

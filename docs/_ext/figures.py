@@ -70,7 +70,7 @@ def script_of(name, run):
 
 # ---- what a page says of a figure
 
-def markup(name, picture, up, *, playground=False, still=None, **options):
+def markup(name, picture, up, *, playground=False, still=None, label="", **options):
     """The element that code/figure fills, and the diagram for those who cannot see it. With
     `still`, an inline SVG, the page shows that picture until the reader opens the player."""
     data = {"run": name, **options}
@@ -81,7 +81,8 @@ def markup(name, picture, up, *, playground=False, still=None, **options):
     said = "".join(f' data-{key}="{escape(str(value))}"' for key, value in data.items() if value)
     if still:
         return (f'<div class="figure{size_of(picture)} has-still"{said} hidden></div>'
-                f'<div class="scenario-picture">{still}</div>{switch(bool(data.get("live")))}')
+                f'<div class="scenario-picture">{still}</div>'
+                + switch(bool(data.get("live")), label))
     width, height = re.search(r'viewBox="0 0 (\d+) (\d+)"', picture).groups()
     about = re.search(r"<desc[^>]*>(.*?)</desc>", picture, re.DOTALL)
     return (f'<div class="figure{size_of(picture)}"{said}></div>'
@@ -90,9 +91,9 @@ def markup(name, picture, up, *, playground=False, still=None, **options):
             f'width="{width}" height="{height}" alt="{about[1] if about else ""}"></div>')
 
 
-def switch(is_playground: bool) -> str:
+def switch(is_playground: bool, label: str = "") -> str:
     """The button that opens the player. code/figure/still.js enables it."""
-    label = "Open the playground" if is_playground else "Step through this run"
+    label = label or ("Open the playground" if is_playground else "Step through this run")
     return (f'<div class="figure-switch"><button type="button" data-label="{label}" disabled>'
             f"{label}</button></div>")
 
@@ -126,6 +127,8 @@ def write_run(folder, name, recorded, scenario):
     run = run_in(recorded.page()) | {"text": scenario, "words": lines_told(recorded.words)}
     run["parts"] = parts_in(run["trace"], recorded.program)
     run["steps"] = steps_in(recorded.page())
+    if run["steps"]:
+        del run["steps"]["timers"]  # only the frames of guided runs need them
     for file in run["steps"]["files"] if run["steps"] else []:
         del file["lines"]
         file["script"] = write_source(folder, file["path"])

@@ -20,6 +20,8 @@ PREDICTION = re.compile(
     r"(?P<choices>- .+?)\n\n<details><summary>The answer</summary>\n\n"
     r"\*\*(?P<answer>.+?)\*\*\n\n(?P<why>.+)\n\n</details>", re.DOTALL)
 CONTAINERS = {"<!-- guided -->": "::::{container} guided", "<!-- end guided -->": "::::"}
+GUIDED = re.compile(r"(?ms)^<!-- guided -->$.*?^<!-- end guided -->$")
+STORED_FRAME = re.compile(r"(?m)^    !\[.*")
 # GitHub shows an alert only outside lists, so a step's warning has a bold title instead.
 WARNING = re.compile(r"(?m)^( *)> (?:\[!WARNING\]|\*\*Warning\*\*\n\1>)((?:\n\1>.*)+)")
 REGION = re.compile(r"(?ms)^<!-- (glossary|buttons) -->\n(.*?)\n<!-- end \1 -->$")
@@ -154,6 +156,7 @@ def from_piece(piece: Piece) -> str:
 
 def to_directives(text: str, page: Path) -> str:
     """The text of `page` in MyST's syntax. Raises PageError."""
+    text = GUIDED.sub(lambda guided: STORED_FRAME.sub("", guided[0]), text)
     linked = "\n".join(replace_links(piece, page, text, role) if has_prose(piece) else piece.text
                        for piece in pieces(text))
     lines: list[str] = []

@@ -24,6 +24,7 @@ from docutils import nodes
 from sphinx.util.docutils import SphinxDirective
 
 import figures
+import guided
 import panel_option
 from made_into import builder
 from moments import NoSuchMoment, event_at
@@ -74,10 +75,14 @@ def filled(box, directive, path, recorded, says, options):
     captioned(env, cited_as(directive) or path.removeprefix("diagrams/").removesuffix(".raft"),
               box, says)
     still = panel_option.drawn(directive, directive.arguments[0])
+    steps = box["steps"] = panel_option.read(directive, directive.arguments[0], frames.steps) or []
     says = [says] if says.children else []
     command = f"./learn run {path}"
     repeat = nodes.literal_block(command, command, language="text", classes=["scenario-command"])
     if builder().name != "html" or not figures.can_play() or not recorded.page():
+        if steps and not still:  # guided.py puts the frames into the steps
+            box += [*says, repeat]
+            return box
         picture = still or own_ids(env, recorded.picture)
         picture = sliced(picture) if builder().name == "singlehtml" and not still else picture
         box += html(f'<div class="scenario-picture" tabindex="0">{picture}</div>')
@@ -86,9 +91,9 @@ def filled(box, directive, path, recorded, says, options):
         return box
     name, up = figures.name_of(path), "../" * env.docname.count("/")
     box["figure"] = (name, recorded, recorded.scenario.read_text(encoding="utf-8"))
-    box += html(panel_option.drawn(directive, directive.arguments[0], frames.markup))
+    still = guided.viewer(steps) + still if steps else still
     box += html(figures.markup(name, recorded.picture, up, playground=playground, still=still,
-                               **options))
+                               label="Show every event" if steps else "", **options))
     box += [*says, html('<details class="figure-more"><summary>Transcript and source'
                         f"</summary>{told('')}{figures.for_readers_without_scripts(name, up)}"),
             repeat, html("</details>")]

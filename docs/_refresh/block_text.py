@@ -20,6 +20,8 @@ from code_edit import ADDED, REMOVED
 from docutils import nodes
 from exercise import Exercise, chapter_name, load
 from github_markdown import read_page
+from pictures import frames
+from pictures.script import split_frames
 from reader_files import Listing, ReaderFiles
 from regions import piece
 from stored_blocks import FIGURES, Block, blocks
@@ -85,6 +87,7 @@ class BlockText:
         self.reader = ReaderFiles(page)
         self.anchors: set[str] = set()
         self.pictures: list[StoredPicture] = []
+        self.guided_runs: list[list[str]] = []  # the frames of each, for guided_steps.py
 
     def body(self, block: Block) -> str:
         text: str = getattr(self, block.name.replace("-", "_"))(block)
@@ -117,10 +120,10 @@ class BlockText:
         self.pictures.append(picture)
         return "!" + self.link(escaped(picture.description), picture.path)
 
-    def figure(self, block: Block, picture: StoredPicture, footnote: str = "") -> str:
+    def figure(self, block: Block, picture: StoredPicture | None, footnote: str = "") -> str:
         label = f"**{self.labels[block.line]}.** " if block.line in self.labels else ""
         is_repeat = block.name == "playground" and picture in self.pictures
-        image = "" if is_repeat else self.anchor(block) + self.image(picture)
+        image = "" if is_repeat else self.anchor(block) + (self.image(picture) if picture else "")
         return paragraphs(image, (label + block.caption).strip(),
                           footnote and f"<sub>{footnote}</sub>")
 
@@ -133,8 +136,21 @@ class BlockText:
 
     def scenario(self, block: Block) -> str:
         file = locate(self.page, block.argument)
-        return self.figure(block, self.run_picture(block),
+        steps = stored_pictures.read_panels(block, self.page, self.program, self.cache,
+                                            frames.steps)
+        if steps:
+            self.guided_runs.append([self.frame(step, file.with_name(f"{file.stem}-step-{n}.svg"))
+                                     for n, step in enumerate(steps, 1)])
+        has_picture = not steps or any(split_frames(block.panels)[0])
+        return self.figure(block, self.run_picture(block) if has_picture else None,
                            f"To repeat this run: `./learn run` {self.file_link(file)}")
+
+    def frame(self, step: frames.Step, path: Path) -> str:
+        image = self.image(stored_pictures.stored(step.svg, path))
+        if not step.code:
+            return image
+        code = self.link(f"`{step.code.text}`", ROOT / step.code.path)
+        return f"{image}<br>{code}<br>{escaped(step.outcome)}"
 
     def playground(self, block: Block) -> str:
         file = locate(self.page, block.argument)

@@ -21,6 +21,7 @@ sys.dont_write_bytecode = True
 import command  # noqa: E402
 import command_output  # noqa: E402
 import github_markdown  # noqa: E402
+import guided_steps  # noqa: E402
 from block_text import BlockText, labels  # noqa: E402
 from exercise import BadExercise  # noqa: E402
 from pictures.run import Run  # noqa: E402
@@ -86,7 +87,7 @@ def refreshed_text(page: Path, text: str, writer: BlockText) -> str:
             raise PageError(piece.line, f"unknown or missing: {missing}; see docs/authoring.md")
         except MISTAKES as problem:
             raise PageError(piece.line, str(problem))
-    return "\n".join(parts)
+    return guided_steps.with_frames("\n".join(parts), writer.guided_runs)
 
 
 def refresh_page(page: Path, program: Path, cache: Path) -> Result:

@@ -44,7 +44,7 @@ test('the checker sees what is wrong', { skip: missing || false }, async () => {
 
 for (const [kind, [file, hash, ready = 'h1']] of Object.entries({
   'the first page': ['docs/index.html', '', '.raft-trial[data-state=ready], .no-playground'],
-  'a chapter': [chapter, '#scenario-04-safety-figure-8-checked@60&ask=Why', '.asked'],
+  'a chapter': [chapter, '#scenario-04-safety-figure-8-bob-gets-the-seat@60&ask=Why', '.asked'],
   'a page with a playground': ['docs/playground.html', '', '.is-tried, .no-playground, .drawn'],
   'an exercise': ['exercises/02-election/01-three-candidates/exercise.html'],
   'a page of the reference': ['docs/reference/safety.html'],

@@ -75,7 +75,7 @@ for (const chapter of ['01-background', '03-replication']) {
 for (const [width, height] of [[1366, 768], [390, 800]]) {
   inBook(`Figure 8 has its logs in aligned rows at ${width} pixels`, safety,
     { viewport: { width, height }, ...still }, async (page) => {
-      const figure = await figureIn(page, '#scenario-04-safety-figure-8-checked');
+      const figure = await figureIn(page, '#scenario-04-safety-figure-8-bob-gets-the-seat');
       await figure.focus();
       await press(page, 'End');
       const rows = await figure.locator('.log-grid .strip').evaluateAll((strips) =>

@@ -56,7 +56,10 @@ function faultsOfSlide({ current, smallestText }) {
 }
 
 for (const slug of readdirSync(join(source, 'chapters')).filter((name) => /^\d\d-/.test(name))) {
-  const text = readFileSync(join(source, 'chapters', slug, 'chapter.md'), 'utf8');
+  // A guided run continues on a new slide after a prediction.
+  const text = readFileSync(join(source, 'chapters', slug, 'chapter.md'), 'utf8')
+    .replace(/<!-- guided -->[^]*?<!-- end guided -->/g,
+      (guided) => guided.replaceAll('> </details>', '<!-- scenario '));
   const kinds = [...text.matchAll(/^<!-- (scenario|playground|picture) |^> \*\*Prediction\./gm)]
     .map(([, kind = 'prediction']) => (['scenario', 'playground'].includes(kind) ? 'run' : kind));
 

@@ -27,6 +27,19 @@ inBook('a chapter draws its figure', 'chapters/02-election/chapter.html', still,
   assert.equal(await figure.locator('.ring .server').count(), 3);
 });
 
+inBook('the guided Figure 8 steps by key, and switches its rule on and off',
+  'chapters/04-safety/chapter.html', { ...still, hash: '#figure-8' }, async (page) => {
+    const viewer = page.locator('.guide-viewer');
+    const rule = viewer.getByRole('switch');
+    assert.equal(await rule.count(), 0);
+    for (let stop = 0; stop < 10; ++stop) await page.keyboard.press('ArrowRight');
+    assert.match(await viewer.innerText(), /S1: ok[^]*S5: ok/);
+    await rule.click();
+    assert.match(await viewer.innerText(), /waiting for S1[^]*current_term[^]*Listing 4[^]*11 \//);
+    await rule.click();
+    assert.match(await viewer.innerText(), /S1: ok[^]*7 \//);
+  });
+
 inPlayground('the playground elects a leader and crashes it', { text: elected, ...still },
   async (page) => {
     await press(page, 'End');

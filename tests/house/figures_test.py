@@ -12,7 +12,7 @@ from xml.etree import ElementTree
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "docs/_ext"))
 
-from pictures import frames, legibility, panels  # noqa: E402
+from pictures import legibility, panels  # noqa: E402
 from pictures.canvas import DARK, Canvas, standalone  # noqa: E402
 from pictures.geometry import Box  # noqa: E402
 from pictures.message_rows import arranged  # noqa: E402
@@ -50,29 +50,6 @@ def words(text, scenario=WRONG_RESULT):
 
 def middle(box):
     return round((box.left + box.right) / 2)
-
-
-class Frames(unittest.TestCase):
-    @staticmethod
-    def markup(text: str) -> str:
-        return frames.markup(text.split("; "), runs("06-cluster/long-run"))
-
-    def test_a_frame_has_the_servers_and_responses_of_its_moment(self) -> None:
-        markup = self.markup("frames:; hide commands; only-joined; responses; timeline; "
-                             "logs at 200ms; logs")
-        _, early, late = markup.split("data-cursor=")
-        self.assertIn("Ada to S1: book 7A Ada (waiting)", early)
-        self.assertNotRegex(early, "S6|Bob")
-        self.assertRegex(late, r"S6 .*book 7A Ada \(unknown: leadership lost\)")
-
-    def test_the_still_picture_has_its_own_panels_or_else_the_frames(self) -> None:
-        self.assertEqual(drawn("timeline; frames:; logs"), drawn("timeline"))
-        self.assertEqual(drawn("frames:; logs"), drawn("logs"))
-
-    def test_a_frame_of_another_form_is_reported_at_its_line(self) -> None:
-        with self.assertRaisesRegex(ScriptError, "must be 'logs'") as caught:
-            self.markup("logs; frames:; logs; timeline")
-        self.assertEqual(caught.exception.line, 3)
 
 
 class Replay(unittest.TestCase):
@@ -265,6 +242,8 @@ class Legibility(unittest.TestCase):
                     continue
                 place = f"{page.relative_to(ROOT)}:{block.line}"
                 self.assertTrue(block.name == "picture" or any(block.panels), place)
+                if "frames:" in block.head:  # frames.py checks each frame as it draws it
+                    continue
                 file = page.parent / re.search(r"\]\((\S+\.svg)\)", block.body)[1]
                 svg = file.read_text(encoding="utf-8")
                 self.assertEqual(legibility.problems(svg), [], place)

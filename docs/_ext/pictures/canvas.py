@@ -7,7 +7,8 @@ color for white paper, and a class by which a dark page replaces it.
 
 import math
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from html import escape
 from itertools import pairwise
 from pathlib import Path
@@ -53,10 +54,22 @@ class Canvas:
     """Later elements cover earlier ones, and text covers every shape."""
 
     def __init__(self) -> None:
+        self.width = WIDTH
         self.shapes: list[str] = []
         self.texts: list[str] = []
         self.labels: list[Box] = []
         self.pointers: list[Segment] = []
+
+    @contextmanager
+    def group(self, **data: object) -> Iterator[None]:
+        """Collects what is drawn meanwhile into one shape, with `data-` attributes for a script."""
+        shapes, texts = self.shapes, self.texts
+        self.shapes, self.texts = [], []
+        yield
+        attributes = "".join(f' data-{name}="{escape(str(value))}"' for name, value in data.items())
+        if self.shapes or self.texts:
+            shapes += [f"<g{attributes}>", *self.shapes, *self.texts, "</g>"]
+        self.shapes, self.texts = shapes, texts
 
     def text(self, x: float, y: float, text: str, color: str = "ink", anchor: str = "start",
              bold: bool = False, link: str = "") -> Box:
@@ -128,10 +141,10 @@ class Canvas:
         role = "group" if any(text.startswith("<a ") for text in self.texts) else "img"
         return "\n".join([
             f'<svg xmlns="http://www.w3.org/2000/svg" class="drawn" role="{role}" '
-            f'viewBox="0 0 {WIDTH} {height}" width="{WIDTH * SCALE:.0f}" '
+            f'viewBox="0 0 {self.width} {height}" width="{self.width * SCALE:.0f}" '
             f'height="{height * SCALE:.0f}" aria-label="{escape(description)}" '
             f'font-size="{SIZE}" font-family="{FONT}">',
-            f'<rect width="{WIDTH}" height="{height}" {paint("bg")}/>',
+            f'<rect width="{self.width}" height="{height}" {paint("bg")}/>',
             *self.shapes, *self.texts, "</svg>"])
 
 

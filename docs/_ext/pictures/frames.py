@@ -1,82 +1,95 @@
-"""Draws the frames of a guided run: one log panel for each step, which code/figure/guide.js shows
-while the reader is at that step. docs/figures.md is the manual."""
+"""Draws the frames of a guided run, one for each step. docs/figures.md is the manual."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from pictures import legibility, panels, script
-from pictures.canvas import WIDTH, Canvas
-from pictures.form import Form, Recorder
-from pictures.log_panel import LogPanel
-from pictures.script import ScriptError
+from pictures import frame_clients, legibility, panels, recording, script
+from pictures.canvas import Canvas
+from pictures.form import Recorder
+from pictures.frame import Frame, Layout
+from pictures.log_panel import Grid
+from pictures.recording import CodeLine
+from pictures.script import Arguments, ScriptError
 from pictures.symbols import Legend
-from pictures.timeline import Timeline
 
 
 @dataclass
-class Drawing:
+class Step:
     svg: str
-    height: float
+    event: int | None  # where the player opens; None if the frame is from another run
+    code: CodeLine | None = None
+    meaning: str = ""  # of the code's outcome
+    rule: str = ""  # the rule that is switched on from this step
+    repeats: int = 0  # with a rule: the number of the step that shows this moment without it
+
+    @property
+    def outcome(self) -> str:
+        assert self.code
+        if self.code.is_disabled:
+            return f"Switched off: {self.meaning}."
+        result = self.code.outcome.replace(", ", ", then ").capitalize() or "Runs"
+        return f"{result} on {self.code.server}: {self.meaning}."
 
 
-class Overview(Timeline):
-    """A timeline with thinner lanes, to leave room for a frame on a phone."""
-
-    lane_height = 29
-
-
-def draw_alone(form: Form) -> Drawing:
-    height = panels.draw_notes(form, form.draw(panels.draw_title(form, "", 4))) + 4
-    svg = form.canvas.svg(height, panels.description([form], []))
-    if problems := legibility.problems(svg):
-        raise ScriptError("; ".join(problems), form.panel.heading.line)
-    return Drawing(svg, height)
-
-
-def read_forms(lines: Sequence[str], recorder: Recorder, legend: Legend) -> list[Form]:
-    parsed = script.parse(lines)
-    forms: list[Form] = []
+def read_frames(parsed: Sequence[script.Panel], recorder: Recorder) -> list[Frame]:
+    frames: list[Frame] = []
     for panel in parsed:
-        is_overview = panel.heading.keyword == "timeline" and not forms and len(parsed) > 1
-        if not is_overview and panel.heading.keyword != "logs":
-            raise ScriptError("frames must be 'logs' panels, after an optional 'timeline'",
-                              panel.heading.line)
-        if is_overview:  # the shared statements are for the frames
-            panel.statements = [each for each in panel.statements if not each.is_shared]
-        forms.append((Overview if is_overview else LogPanel)(panel, recorder, Canvas(), legend))
-    script.require_all_used(parsed)
-    panels.align(forms)
-    return forms
+        if panel.heading.keyword != "logs":
+            raise ScriptError("frames must be 'logs' panels", panel.heading.line)
+        canvas = Canvas()
+        frame = Frame(panel, recorder, canvas, Legend(canvas))
+        frame.follow(frames[-1] if frames else None)
+        frames.append(frame)
+    return frames
 
 
-def markup(lines: Sequence[str], recorder: Recorder) -> str:
-    """The HTML for the frames among a figure's lines, or "" if it has none. Raises ScriptError."""
+def pictures_of(frames: Sequence[Frame]) -> list[str]:
+    """All have the same size, with each part in the same place."""
+    layout, grid = Layout.of(frames), Grid.of(frames, padding=17)
+    for frame in frames:
+        frame.place(layout, grid)
+    width = round(max(frame.width_needed() for frame in frames))
+    for frame in frames:
+        frame.canvas.width = width
+    y = max(frame.draw(0) for frame in frames)
+    slots = max(len(frame.requests) for frame in frames)
+    for frame in frames:
+        frame.draw_clients_and_messages(y + 6, slots)
+    y += frame_clients.HEIGHT + 6 if slots else 0
+    height = max(frame.legend.draw(y) for frame in frames)
+    return [frame.canvas.svg(height + 2, panels.description([frame], [])) for frame in frames]
+
+
+def read_step(frame: Frame, step: Step, number: int) -> Step:
+    def read_code(line: Arguments) -> None:
+        server, fragment = line.servers(frame.servers)[0], line.text(required=True)
+        step.meaning = line.text(required=True)
+        if frame.run.recording:
+            step.code = recording.line_in(frame.run, server, fragment, frame.step)
+
+    def read_switch(line: Arguments) -> None:
+        step.rule = line.text(required=True)
+        step.repeats = int(line.required(r"\d+", "the number of a step"))
+        if not 0 < step.repeats < number:
+            raise ScriptError(f"name an earlier step than this one, which is step {number}")
+
+    frame.panel.each("code", read_code)
+    frame.panel.each("switch", read_switch)
+    if problems := legibility.problems(step.svg):
+        raise ScriptError("; ".join(problems), frame.panel.heading.line)
+    return step
+
+
+def steps(lines: Sequence[str], recorder: Recorder) -> list[Step]:
+    """The steps that a figure's lines describe after `frames:`, if any. Raises ScriptError."""
     _, frame_lines = script.split_frames(lines)
     if not frame_lines:
-        return ""
-    legend = Legend(Canvas())
-    forms = read_forms(frame_lines, recorder, legend)
-    overview = forms[0] if isinstance(forms[0], Overview) else None
-    parts: list[str] = []
-    height = 0.0
-    if overview:
-        drawing = draw_alone(forms.pop(0))
-        parts.append(f'<div class="guide-overview">{drawing.svg}</div>')
-        height += drawing.height
-
-    drawings = [draw_alone(form) for form in forms]
-    for form, drawing in zip(forms, drawings):
-        cursor = overview.axis.x(form.period.end.time) / WIDTH if overview else 0
-        current = " is-current" if form is forms[0] else ""
-        parts.append(f'<div class="guide-frame{current}" data-cursor="{cursor:.1%}">'
-                     f"{drawing.svg}</div>")
-    height += max(drawing.height for drawing in drawings)
-
-    # Some of the legend's symbols draw on the canvas of the panel that added them.
-    for form in [*forms, overview or forms[0]]:
-        form.canvas = legend.canvas
-    legend.add_text("color = term")
-    legend_height = legend.draw(0) + 6
-    parts.append(legend.canvas.svg(legend_height, "Legend: " + ", ".join(legend.items)))
-    ratio = WIDTH / (height + legend_height)
-    return f'<div class="guide-frames" style="--ratio:{ratio:.3f}">{"".join(parts)}</div>'
+        return []
+    parsed = script.parse(frame_lines)
+    if parsed[0].heading.keyword == "timeline" and len(parsed) > 1:
+        del parsed[0]  # accepted, but not drawn: it would show the future
+    frames, own = read_frames(parsed, recorder), recorder("", "", [])
+    found = [read_step(frame, Step(svg, frame.period.end.seq if frame.run is own else None), number)
+             for number, (frame, svg) in enumerate(zip(frames, pictures_of(frames)), 1)]
+    script.require_all_used(parsed)
+    return found

@@ -1,7 +1,7 @@
 """The form `logs`: the servers' logs at one moment, aligned by index."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import accumulate, groupby
 
 from pictures import symbols
@@ -16,6 +16,7 @@ from replay import Server
 
 ROW, HEADER, GAP = 40, 26, 14
 MIN_CELL = 40
+WAITING = Mark("soft", "waiting")
 # "commits" is accepted but hides nothing, because an unfilled entry would look uncommitted.
 PARTS = ("commands", "prefixes", "commits", "no-ops", "indexes", "terms", "roles", "log")
 # Each has a header and a value.
@@ -23,6 +24,17 @@ COLUMNS: dict[str, tuple[str, Callable[[Server], object]]] = {
     "vote": ("voted for", lambda server: server.voted_for),
     "store": ("store", lambda server: ", ".join(f"{k}={v}" for k, v in server.table.items())),
 }
+
+
+@dataclass
+class Request:
+    client: str
+    server: str
+    command: str
+    response: Mark
+
+    def __str__(self) -> str:
+        return f"{self.client} to {self.server}: {self.command}"
 
 
 @dataclass
@@ -34,13 +46,13 @@ class Grid:
     columns: dict[str, float]
 
     @classmethod
-    def of(cls, panels: Sequence["LogPanel"]) -> "Grid":
+    def of(cls, panels: Sequence["LogPanel"], padding: float = 20) -> "Grid":
         grid = cls(0, {}, {})
         for panel in panels:
             for server in panel.rows:
                 grid.status = max(grid.status, width_of(panel.status(server)))
                 for index in filter(panel.is_worth_showing, panel.indexes):
-                    width = max(width_of(panel.cell(server, index)) + 20, MIN_CELL)
+                    width = max(width_of(panel.cell(server, index)) + padding, MIN_CELL)
                     grid.cells[index] = max(grid.cells.get(index, 0), width)
                 for header, value in panel.columns.items():
                     grid.columns[header] = max(grid.columns.get(header, 0), width_of(header),
@@ -58,6 +70,8 @@ class LogPanel(Form):
             joined = {event.get("server") for event in self.run.events[:self.period.end.seq]}
             self.servers = [name for name in self.servers if name in {*joined, *self.run.founders}]
         self.rows = [state[name] for name in self.servers]
+        if self.panel.has("only-commands"):
+            self.rows = [without_no_ops(server) for server in self.rows]
         self.indexes = range(1, max(len(server.log) for server in self.rows) + 1)
         self.hidden: set[str] = set()
         self.columns: dict[str, Callable[[Server], object]] = {}
@@ -79,17 +93,16 @@ class LogPanel(Form):
         self.panel.each("against", self.read_against)
         self.requests = self.latest_requests() if self.panel.has("responses") else []
 
-    def latest_requests(self) -> list[tuple[str, Mark]]:
+    def latest_requests(self) -> list[Request]:
         """Each named client's latest request, and its response so far."""
-        found: dict[str, tuple[str, Mark]] = {}
+        found: dict[str, Request] = {}
         for event in self.run.events[:self.period.end.seq]:
             name = event.get("client_name")
             if name and event["kind"] == "invoked":
-                request = f"{name} to {event['server']}: {event['command']}"
-                found[name] = request, Mark("soft", "waiting")
+                found[name] = Request(name, event["server"], event["command"], WAITING)
             elif name:
                 color = "good" if event["outcome"] == "ok" else "bad"
-                found[name] = found[name][0], Mark(color, event["result"] or "no response")
+                found[name].response = Mark(color, self.renamed(event["result"]) or "no response")
         return list(found.values())
 
     def read_indexes(self, line: Arguments) -> None:
@@ -100,8 +113,9 @@ class LogPanel(Form):
             raise NoMatch(f"the longest log ends at index {longest}")
 
     def read_columns(self, line: Arguments) -> None:
-        names = line.choices(COLUMNS)
-        self.columns |= dict(COLUMNS[name] for name in names)
+        known = COLUMNS | {
+            "voters": ("its voters", lambda server: " ".join(self.run.voters(server.log)))}
+        self.columns |= dict(known[name] for name in line.choices(known))
 
     def read_value(self, line: Arguments) -> None:
         key = line.required(r'[^"]+', "a key")
@@ -181,7 +195,7 @@ class LogPanel(Form):
                   for server in self.rows),
                 *(f"{' and '.join(names)}: {mark.text}" for names, mark in self.besides),
                 *(f"Index {index}: {mark.text}" for index, mark in self.pointers),
-                *(f"{request} ({response.text})" for request, response in self.requests)]
+                *(f"{request} ({request.response.text})" for request in self.requests)]
 
     # ---- Drawing
 
@@ -226,11 +240,7 @@ class LogPanel(Form):
             middles[server.name] = y + height / 2
             self.draw_row(server, y + height / 2)
             y += height
-        for names, indexes, color in self.rings:
-            for block in self.blocks(names):
-                self.canvas.rect(Box(self.edge(indexes.start) - 0.5, middles[block[0]] - 20,
-                                     self.edge(indexes.stop) + 0.5, middles[block[-1]] + 20),
-                                 "", color, 2.5, corner=7)
+        self.draw_rings(middles)
         # A bracket is shifted if it shares a row with an earlier one.
         shifts = [12 * any(set(names) & set(other) for other, _ in self.besides[:number])
                   for number, (names, _) in enumerate(self.besides)]
@@ -241,10 +251,18 @@ class LogPanel(Form):
             self.canvas.line([(x, top + 4), (x, y)], "faint", 1)
         return self.draw_requests(self.draw_pointers(y))
 
+    def draw_rings(self, middles: dict[str, float]) -> None:
+        for names, indexes, color in self.rings:
+            for block in self.blocks(names):
+                self.canvas.rect(Box(self.edge(indexes.start) - 0.5, middles[block[0]] - 20,
+                                     self.edge(indexes.stop) + 0.5, middles[block[-1]] + 20),
+                                 "", color, 2.5, corner=7)
+
     def draw_requests(self, top: float) -> float:
         y = top + (GAP if self.requests else 0)
-        for request, response in self.requests:
-            self.canvas.text(self.left, y + HEADER / 2, request)
+        for request in self.requests:
+            response = request.response
+            self.canvas.text(self.left, y + HEADER / 2, str(request))
             self.canvas.text((self.left + self.right) / 2 - 2 * GAP, y + HEADER / 2, response.text,
                              response.color, bold=response.color != "soft")
             y += HEADER
@@ -263,7 +281,7 @@ class LogPanel(Form):
             if header in self.columns:
                 self.canvas.text(x, y, header, "soft")
 
-    def draw_row(self, server: Server, y: float) -> None:
+    def draw_server(self, server: Server, y: float) -> None:
         role, color = role_of(server, self.run.has_terms), term_color(server.term)
         symbols.server(self.canvas, self.left + symbols.RADIUS, y, server.name, role, color)
         self.canvas.text(self.left + 2 * symbols.RADIUS + 8, y, self.status(server),
@@ -272,16 +290,22 @@ class LogPanel(Form):
             self.legend.add(role, lambda x, y: self.canvas.circle(
                 x, y, 10, "soft" if role in ("leader", "primary") else "", "soft",
                 dash=symbols.OUTLINES.get(role, "")))
+
+    def draw_entry(self, server: Server, index: int, y: float) -> None:
+        is_committed = index <= server.committed if self.run.has_terms else None
+        symbols.entry(self.canvas, self.edge(index), y, self.grid.cells[index],
+                      self.cell(server, index), server.log[index - 1][0], is_committed, margin=4)
+        self.explain_entry(is_committed)
+
+    def draw_row(self, server: Server, y: float) -> None:
+        self.draw_server(server, y)
         self.draw_snapshot(server, y)
         room = self.annotation_left() - self.edge(0) if not self.columns else 0
         if not server.log and self.indexes and room > width_of("empty") + GAP:
             self.canvas.text(self.edge(0) + 4, y, "empty", "soft")
         for index in self.shown_indexes():
-            if text := self.cell(server, index):
-                is_committed = index <= server.committed if self.run.has_terms else None
-                symbols.entry(self.canvas, self.edge(index), y, self.grid.cells[index], text,
-                              server.log[index - 1][0], is_committed, margin=4)
-                self.explain_entry(is_committed)
+            if self.cell(server, index):
+                self.draw_entry(server, index, y)
         if self.against and (index := first_difference(server, self.against)) in self.indexes:
             x = self.edge(index)
             self.canvas.line([(x, y - 19), (x, y + 19)], "bad", 5)
@@ -336,6 +360,11 @@ class LogPanel(Form):
             bottom = self.canvas.paragraph(x + 14, y - LINE / 2, mark.text, self.right - x - 14,
                                            mark.color)
         return bottom
+
+
+def without_no_ops(server: Server) -> Server:
+    return replace(server, log=[entry for entry in server.log if entry[1] != "-"],
+                   committed=sum(entry[1] != "-" for entry in server.log[:server.committed]))
 
 
 def first_difference(server: Server, other: Server) -> int:

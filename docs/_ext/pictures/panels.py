@@ -22,10 +22,13 @@ OWN_LETTER = re.compile(r"(\([A-Za-z]\)) (.*)", re.DOTALL)
 
 
 def drawn(lines: Sequence[str], recorder: Recorder) -> str:
-    """The picture that these lines describe. Raises ScriptError."""
+    """The picture that these lines describe, or "" for only frames. Raises ScriptError."""
+    still, frames = script.split_frames(lines)
+    if frames and not any(still):
+        return ""
     canvas = Canvas()
     legend = Legend(canvas)
-    panels = script.parse(script.split_frames(lines)[0])
+    panels = script.parse(still)
     forms = [FORMS[panel.heading.keyword](panel, recorder, canvas, legend) for panel in panels]
     rows = arranged(forms)
     script.require_all_used(panels)

@@ -4,18 +4,28 @@ import re
 from collections.abc import Callable
 from functools import cache
 from pathlib import Path
+from typing import Any
 
+from figures import steps_in
 from pictures.form import Recorder
 from pictures.run import Run
 from pictures.script import ScriptError
-from recorded import RunFailed, record
+from recorded import NO_PLAYER, RunFailed, record
 
 
 def recorder(file: str, locate: Callable[[str], Path], program: Path, folder: Path) -> Recorder:
     """`file` is the figure's own scenario, and `folder` caches the traces."""
     @cache
     def recorded(path: str, options: tuple[str, ...]) -> Run:
-        return Run(record(program, locate(path), ".jsonl", folder, options))
+        def recording() -> dict[str, Any]:
+            try:
+                return steps_in(record(program, locate(path), ".html", folder, options)) or {}
+            except RunFailed as problem:
+                if NO_PLAYER in str(problem):
+                    return {}
+                raise
+
+        return Run(record(program, locate(path), ".jsonl", folder, options), recording)
 
     def run(path: str, node: str, without: list[str]) -> Run:
         path = path or file

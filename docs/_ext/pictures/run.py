@@ -2,9 +2,11 @@
 
 import json
 import re
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import permutations
+from typing import Any
 
 from pictures import event_words
 from pictures.event_words import Event
@@ -49,7 +51,8 @@ def parse_selector(selector: str) -> re.Match[str]:
 
 
 class Run:
-    def __init__(self, trace: str) -> None:
+    def __init__(self, trace: str, load_recording: Callable[[], dict[str, Any]] = dict) -> None:
+        self.load_recording = load_recording
         header, *events = map(json.loads, trace.splitlines())
         self.events: list[Event] = events
         self.has_terms: bool = header.get("terms", True)
@@ -80,6 +83,11 @@ class Run:
                 sent = self.sent[event["msg"]]
                 if event["kind"] == "delivered" and sent["type"] == "AppendEntries":
                     received[sent["from"], sent["to"]] = sent["name"]
+
+    @cached_property
+    def recording(self) -> dict[str, Any]:
+        """The recorded steps. Empty if the simulator was built without the HTML player."""
+        return self.load_recording()
 
     @cached_property
     def words(self) -> list[str]:
@@ -161,6 +169,13 @@ class Run:
     def state(self, moment: Moment) -> dict[str, Server]:
         servers = replayed(self.servers, self.events[:moment.seq])
         return {server.name: server for server in servers}
+
+    def voters(self, log: Sequence[tuple[int, str]]) -> list[str]:
+        """The voters of the latest configuration in a log."""
+        configurations = [command for _, command in log if command.startswith("{")]
+        if not configurations:
+            return self.founders
+        return list(dict.fromkeys(re.findall(r"S\d+", configurations[-1].partition("+")[0])))
 
     def cuts(self, moment: Moment) -> Links:
         cut: set[tuple[str, str]] = set()

@@ -127,13 +127,11 @@ class Panel:
 
 
 def split_frames(lines: Sequence[str]) -> tuple[list[str], list[str]]:
-    """The lines of the still picture, and those of the frames, each at its own line number. If only
-    the frames are described, they are also the picture's panels."""
+    """The lines of the still picture, and those of the frames, each at its own line number."""
     if FRAMES not in lines:
         return list(lines), []
     position = lines.index(FRAMES)
-    still, frames = list(lines[:position]), [*[""] * (position + 1), *lines[position + 1:]]
-    return still if any(still) else frames, frames
+    return list(lines[:position]), [*[""] * (position + 1), *lines[position + 1:]]
 
 
 def parse(lines: Sequence[str]) -> list[Panel]:

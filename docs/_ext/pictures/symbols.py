@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from pictures.canvas import DASHED, LEFT, RIGHT, Canvas, term_color
+from pictures.canvas import DASHED, LEFT, Canvas, term_color
 from pictures.geometry import Box
 from pictures.text_width import width_of
 
@@ -12,11 +12,11 @@ OUTLINES = {"candidate": "6 4", "down": "2 4", "paused": "2 4"}
 
 
 def server(canvas: Canvas, x: float, y: float, name: str, role: str = "follower",
-           color: str = "ink") -> None:
+           color: str = "ink", radius: float = RADIUS) -> None:
     """A leader is filled, a candidate is dashed, and a server that is not running is dotted."""
     leads = role in ("leader", "primary")
     color = "soft" if role in ("down", "paused") else color
-    canvas.circle(x, y, RADIUS, color if leads else "bg", color, dash=OUTLINES.get(role, ""))
+    canvas.circle(x, y, radius, color if leads else "bg", color, dash=OUTLINES.get(role, ""))
     canvas.text(x, y, name, "on" if leads else color, "middle", bold=len(name) < 3)
 
 
@@ -99,13 +99,14 @@ class Legend:
         """Returns the bottom."""
         if not self.items:
             return top
-        self.canvas.line([(LEFT, top + 8), (RIGHT, top + 8)], "faint", 1)
+        right = self.canvas.width - LEFT
+        self.canvas.line([(LEFT, top + 8), (right, top + 8)], "faint", 1)
         x, y = float(LEFT), top + 30
         for meaning, symbol in sorted(self.items.items(), key=lambda item: (
                 not item[0].startswith("marked"), "committed" not in item[0], item[1] is None)):
             indent = self.SYMBOL + 6 if symbol else 0
             width = indent + width_of(meaning)
-            if x > LEFT and x + width > RIGHT:
+            if x > LEFT and x + width > right:
                 x, y = LEFT, y + self.ROW
             if symbol:
                 symbol(x + self.SYMBOL / 2, y)

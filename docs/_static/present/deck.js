@@ -166,6 +166,7 @@
       const focused = /** @type {Element} */ (target);
       if (['PageDown', 'PageUp', 'Escape'].includes(key)) return true;
       if (key === ' ' && focused.closest('button')) return false;
+      if (focused.closest('.guide-viewer')) return true;
       if (focused.closest('.raft-playground, .figure-still, .scenario-picture')) return false;
       if (!focused.closest('.figure:not(.is-tried)')) return true;
       if (['ArrowDown', 'ArrowUp'].includes(key)) return true;

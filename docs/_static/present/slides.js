@@ -117,10 +117,12 @@
         scenario.append(this.box);
       }
       // The still picture, or a diagram that is shown if the run cannot be played.
-      const diagram = copyOf(source.querySelector('.figure-still, .scenario-picture'));
-      if (diagram.querySelector('.drawn')) diagram.classList.add('slide-drawing');
-      else diagram.tabIndex = 0;
-      const caption = captionOf(source);
+      const diagram = copyOf(source.querySelector('.figure-still, .scenario-picture') ??
+        source.parentElement.querySelector('.guide-steps'));
+      if (diagram.querySelector(':scope > .drawn:only-child'))
+        diagram.classList.add('slide-drawing');
+      else if (!diagram.querySelector('.guide-viewer')) diagram.tabIndex = 0;
+      const caption = captionOf(source.closest('.guided') ?? source);
       if (this.box?.hidden) caption.prepend(copyOf(source.querySelector('.figure-switch')));
       scenario.append(diagram, caption);
       // In the bubbling phase, so the figure's script has already handled the button.
@@ -128,10 +130,8 @@
         this.fit();
         this.#load();
       });
-
-      const notes = figure && source.closest('.guided')?.querySelector('ol');
-      this.isGuided = Boolean(notes);
-      this.root.append(notes ? element('div', 'guided', scenario, copyOf(notes)) : scenario);
+      this.isGuided = false;
+      this.root.append(scenario);
     }
 
     async enter() {
@@ -236,6 +236,51 @@
     }
   }
 
+  /** The steps of a guided run (code/figure/guide.js), up to its next prediction. */
+  class GuidedSlide extends RunSlide {
+    /** @param {HTMLElement} source the run's figure, or a list that follows a prediction */
+    constructor(source) {
+      const guided = source.closest('.guided');
+      super(guided.querySelector('.scenario'));
+      this.source = source;
+      this.isGuided = true;
+      const stops = [...guided.querySelectorAll('.guide-steps > :not(ol), .guide-steps > ol > li')];
+      this.first = Math.max(0, stops.indexOf(source.firstElementChild));
+      const end = stops.findIndex((stop, i) => i > this.first && stop.matches('.prediction'));
+      this.last = (end < 0 ? stops.length : end) - 1;
+
+      const steps = copyOf(guided.querySelector('.guide-steps'));
+      for (const prediction of steps.querySelectorAll('.prediction'))
+        prediction.replaceWith(prediction.querySelector('.prediction-question'));
+      this.root.append(element('div', 'guided is-interactive', this.root.firstChild, steps));
+    }
+
+    /** @returns {any} the Guide while its frames are shown, and null in the player */
+    get #guide() {
+      const guide = this.box?.hidden && globalThis.raftGuideOf(this.root.firstChild);
+      return guide?.viewer ? guide : null;
+    }
+
+    async enter() {
+      await super.enter();
+      this.#guide?.move(this.first - this.#guide.stop);
+    }
+
+    fit() {}
+
+    forward() {
+      return this.#guide ? this.#guide.stop < this.last && this.#guide.move(1) : super.forward();
+    }
+
+    back() {
+      return this.#guide ? this.#guide.stop > this.first && this.#guide.move(-1) : super.back();
+    }
+
+    play() {
+      return this.#guide ? this.forward() : super.play();
+    }
+  }
+
   /** A question. Its one step reveals the answer. */
   class PredictionSlide extends Slide {
     /** @param {HTMLElement} source */
@@ -260,7 +305,8 @@
       this.button.addEventListener('click', () => this.forward());
 
       const context = contextOf(source)
-        .map((block) => copyOf(block.querySelector('.scenario-picture') ?? block));
+        .map((block) => copyOf(block.querySelector('.scenario-picture, li:last-child .drawn') ??
+          block));
       this.root.append(element('div', 'slide-text',
         ...(context.length > 0 ? [element('div', 'slide-context', ...context)] : []),
         element('div', 'slide-quiz',
@@ -328,9 +374,11 @@
 
   /** @type {(chapter: Document) => Slide[]} */
   globalThis.raftSlides = (chapter) =>
-    [...chapter.querySelectorAll('article :is(.scenario, .picture, .prediction)')].map(
+    [...chapter.querySelectorAll(
+      'article :is(.scenario, .picture, .prediction, .is-interactive .prediction + ol)')].map(
       (/** @type {HTMLElement} */ source) => {
         if (source.matches('.prediction')) return new PredictionSlide(source);
+        if (source.closest('.guided.is-interactive')) return new GuidedSlide(source);
         return source.matches('.picture') ? new PictureSlide(source) : new RunSlide(source);
       });
 }

@@ -1,0 +1,103 @@
+"""The frames of guided runs, on real recordings: guided_test.py RAFT"""
+
+import re
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(ROOT / "docs/_ext"), str(ROOT / "docs/_refresh")]
+
+from guided_steps import with_frames  # noqa: E402
+from pictures import frames, recording  # noqa: E402
+from pictures.recorder import recorder  # noqa: E402
+from pictures.script import ScriptError  # noqa: E402
+from stored_blocks import PageError  # noqa: E402
+
+RAFT = Path(sys.argv.pop(1)).resolve()
+CACHE = tempfile.TemporaryDirectory()
+LONG_RUN = "diagrams/06-cluster/long-run.raft"
+FIGURE_8 = "diagrams/04-safety/figure-8-sold-twice.raft"
+
+
+def runs(scenario):
+    return recorder(str(scenario), ROOT.joinpath, RAFT, Path(CACHE.name))
+
+
+def steps(text, scenario=LONG_RUN):
+    return frames.steps(["frames:", *text.split("; ")], runs(scenario))
+
+
+class Frames(unittest.TestCase):
+    def test_a_frame_has_the_servers_and_responses_of_its_moment(self):
+        early, late = steps("hide commands; only-joined; responses; timeline; logs at 200ms; logs")
+        self.assertIn(">waiting for S1<", early.svg)
+        self.assertNotRegex(early.svg, "S6|Bob|removed")
+        self.assertIn(">S1: unknown: leadership lost<", late.svg)
+        self.assertEqual(late.svg.count(">removed<"), 1)
+
+    def test_rows_stay_in_place_through_a_partition_messages_and_a_new_server(self):
+        found = steps("hide commands; only-joined; logs at 100ms; logs at 367ms; "
+                      'send [RequestVoteReply] "a\\nb\\nc"; logs')
+        self.assertEqual(len({re.search(r'x="\S+" y="\S+"(?=[^>]*>S5<)', step.svg)[0]
+                              for step in found}), 1)
+
+    def test_a_message_is_not_lost_until_it_is(self):
+        sent, lost = steps("send [S1->S4 RequestVote]; logs at 5ms; logs at 12ms")
+        self.assertNotIn("(lost)", sent.svg)
+        self.assertIn("(lost)", lost.svg)
+
+    def test_a_mistake_is_reported_at_its_line(self):
+        for text, message in [("timeline", "must be 'logs'"), ("send [RequestVote]", "this step"),
+                              ('switch "Rule" 2', "earlier step")]:
+            with self.assertRaisesRegex(ScriptError, message) as caught:
+                steps(f"logs at 50ms; logs at 60ms; {text}")
+            self.assertEqual(caught.exception.line, 3)
+
+
+@unittest.skipUnless(runs(FIGURE_8)("", "", []).recording, "raft has no HTML player")
+class Recordings(unittest.TestCase):
+    def test_a_line_has_its_recorded_outcome(self):
+        off, on = steps('code S1 "!= current_term) continue" "why"; logs at [Ada response]; '
+                        "logs at before [note: (d)]; "
+                        "run diagrams/04-safety/figure-8-bob-gets-the-seat.raft", FIGURE_8)
+        self.assertEqual((off.outcome, on.outcome), ("Switched off: why.", "True on S1: why."))
+        self.assertEqual(on.code.text, "if (log[n].term != current_term) continue;")
+        self.assertIsNone(on.event)
+
+    def test_a_timer_that_is_not_reset_shows_the_time_until_its_timeout(self):
+        checked = 0
+        for seed in range(1, 6):
+            file = Path(CACHE.name) / f"{seed}.raft"
+            file.write_text(f"servers 5\nnode plain-election\nseed {seed}\ncrash S3 S4 S5\n"
+                            "run 1500ms\n", encoding="utf-8")
+            run, resets = runs(file)("", "", []), {}
+            for event in run.events:
+                server = event.get("server")
+                if event["kind"] == "timed_out" and server in resets:
+                    for time in range(resets[server], event["t"], 7000):
+                        timer = recording.timer_at(run, server, run.at_time(time, False))
+                        self.assertEqual(timer.remaining, (event["t"] - time) / 1000, seed)
+                        checked += 1
+                if event["kind"] == "voted":
+                    resets[server] = event["t"]
+        self.assertGreater(checked, 500)
+
+
+class StoredFrames(unittest.TestCase):
+    PAGE = "1. x\n<!-- guided -->\nframes:\n\n1. a\n1. b\n\nText.\n\n1. c\n<!-- end guided -->\n"
+
+    def test_each_step_gets_its_number_and_its_latest_frame(self):
+        first = with_frames(self.PAGE, [["![old]"] * 3])
+        self.assertEqual(with_frames(first, [["![A]", "![B]", "![C]"]]),
+                         "1. x\n<!-- guided -->\nframes:\n\n1. a\n\n    ![A]\n\n2. b\n\n    ![B]\n"
+                         "\nText.\n\n3. c\n\n    ![C]\n\n<!-- end guided -->\n")
+
+    def test_a_step_without_a_frame_is_an_error(self):
+        with self.assertRaisesRegex(PageError, "2 frames but 3 steps"):
+            with_frames(self.PAGE, [["![A]", "![B]"]])
+
+
+if __name__ == "__main__":
+    unittest.main()
