@@ -1,6 +1,6 @@
 /**
  * Animates a guided run from one frame to the next. docs/_ext/pictures/frame.py names the parts
- * of a frame, and gives each a phase: the number of waves of messages that arrive before it changes.
+ * of a frame, and gives each a phase: how many waves of messages arrive before it changes.
  */
 
 const TRAVEL = 700; // milliseconds for all waves together

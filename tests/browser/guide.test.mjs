@@ -34,7 +34,7 @@ const goToStep = (page, step) => page.locator('.guided').evaluate(
 
 for (const viewport of [laptop, phone]) {
   for (const file of pages) {
-    inBook(`Next shows every step with its frame, and stays in place: ${file}, ${viewport.width} px`,
+    inBook(`Next stays in place, and shows each step and frame: ${file}, ${viewport.width} px`,
       file, { ...calm, viewport }, async (page) => {
         await goToStep(page, 0);
         const { x, y } = await button(page, 'Next').boundingBox();

@@ -168,7 +168,7 @@ class Frame(LogPanel):
             symbols.server(self.canvas, x, y, server.name, "down" if is_gone else role, color,
                            RADIUS)
             if is_gone:
-                symbols.cross(self.canvas, x + 16, y - 15)
+                symbols.cross(self.canvas, x + 18, y - 19)
             for row, line in enumerate(lines):
                 self.canvas.text(x + RADIUS + 8, y + 22 * row - 11 * (len(lines) - 1), line,
                                  "bad" if is_gone else color, bold=line == "leader" or is_gone)

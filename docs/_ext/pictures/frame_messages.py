@@ -12,7 +12,7 @@ from pictures.run import Period
 from pictures.script import Arguments, NoMatch
 from pictures.text_width import widest
 
-REQUEST_TRUNK, REPLY_TRUNK = 5, 15  # the x of the vertical lines
+OUTER_TRUNK, INNER_TRUNK = 5, 15  # the x of the vertical lines
 MARGIN, PADDING, HEAD = 27, 7, 22  # before a label, inside it, and after it
 LOST = "3 4"
 
@@ -32,10 +32,6 @@ class Message:
     def row(self) -> str:
         """Several messages share their requester, so a label goes beside the other server."""
         return str(self.sent["from" if self.is_reply else "to"])
-
-    @property
-    def trunk(self) -> float:
-        return REPLY_TRUNK if self.is_reply else REQUEST_TRUNK
 
     @property
     def height(self) -> float:
@@ -90,7 +86,7 @@ def read_exchange(form: Form, step: Period, line: Arguments) -> list[Message]:
 def waves(messages: Sequence[Message]) -> list[list[Message]]:
     """The requests travel together, and so do the replies."""
     both = [[each for each in messages if each.is_reply == kind] for kind in (False, True)]
-    return sorted(filter(None, both), key=lambda wave: min(each.sent["seq"] for each in wave))
+    return sorted(filter(None, both), key=lambda wave: min(int(one.sent["seq"]) for one in wave))
 
 
 def width_needed(messages: Iterable[Message]) -> float:
@@ -105,25 +101,30 @@ def draw(canvas: Canvas, messages: Sequence[Message], rows: Mapping[str, float],
             for name, y in rows.items()}
     groups = waves(messages)
     for phase, wave in enumerate(groups):
-        offset = 8 * (2 * phase + 1 - len(groups))
+        offset = 8 * (len(groups) - 1 - 2 * phase)
         for message in sorted(wave, key=lambda each: not each.is_lost):
             y = tops[message.row] + message.height / 2
             tops[message.row] += message.height
             requester = message.sent["to" if message.is_reply else "from"]
+            # A request and its reply nest, so that their lines do not cross.
+            goes_down = requester in rows and rows[requester] < y
+            trunk = INNER_TRUNK if goes_down == (phase == 0) else OUTER_TRUNK
+            trunk = trunk if len(groups) > 1 else INNER_TRUNK
             if requester in rows:
-                start = [(right, rows[requester] + offset)]
+                start = [(right, rows[requester] + offset), (trunk, rows[requester] + offset)]
             else:
                 left, top = cards[requester]
-                start = [(left + message.trunk, top), (left + message.trunk, top - 16 - offset / 2)]
+                above = top - 12 - trunk
+                start = [(left + trunk, top), (left + trunk, above), (trunk, above)]
             draw_message(canvas, message, phase, start, (right, rows[message.row]), y)
 
 
 def draw_message(canvas: Canvas, message: Message, phase: int, start: list[Point], server: Point,
                  y: float) -> None:
     """The line leaves the requester along `start`, and passes a label at `y` to the `server`."""
-    (right, row), trunk = server, message.trunk
+    (right, row), trunk = server, start[-1][0]
     label = Box(MARGIN, y - message.height / 2 + 1.5, right - HEAD, y + message.height / 2 - 1.5)
-    outer = [*start, (trunk, start[-1][1]), (trunk, y), (label.left, y)]
+    outer = [*start, (trunk, y), (label.left, y)]
     inner = [(label.right, y), (right, min(max(y, row - 15), row + 15))]
     first, second = (inner[::-1], outer[::-1]) if message.is_reply else (outer, inner)
     if message.is_lost:

@@ -43,7 +43,7 @@ def timer_at(run: Run, server: str, moment: Moment) -> Timer:
         if seq > moment.seq:
             # `ticks` does not yet include the tick of the step's own millisecond.
             deadline = run.events[seq - 1]["t"] / 1000 + int(timeout) - ticks - 1
-            return Timer(int(timeout), min(int(timeout), round(deadline - moment.time / 1000)))
+            return Timer(int(timeout), round(deadline - moment.time / 1000))
     raise NoMatch(f"no later step records {server}'s timer; let the scenario run longer")
 
 
