@@ -99,8 +99,8 @@ endforeach()
 
 if(TARGET raftd)
   add_custom_target(upgrade-programs)
-  set(releases 5fd52e7f 94f2edb6 aea6053c 80886f32 7d229af9)
-  set(ages early early recent recent latest)
+  set(releases 5fd52e7f 94f2edb6 aea6053c 80886f32 7d229af9 0fa40405)
+  set(ages early early recent recent latest latest)
   foreach(release age IN ZIP_LISTS releases ages)
     set(old ${CMAKE_BINARY_DIR}/releases/${release})
     add_custom_command(OUTPUT ${old}/bin/raftd ${old}/bin/replica
@@ -188,6 +188,11 @@ foreach(release 80886f32 7d229af9)
     add_area_test(NAME compat.${target} COMMAND ${target} AREAS saved-solutions)
   endforeach()
 endforeach()
+
+set_property(TARGET raft-check-4-19 raft-check-8-11 raft-check-10-10
+  APPEND PROPERTY AREAS saved-solutions)
+add_area_test(NAME compat.reproductions
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/reproductions_test.py -v AREAS saved-solutions)
 
 function(compat_own_raft name folder)
   compat_program(${name} ${PROJECT_SOURCE_DIR}/exercises/own-raft/battery/main.cpp)

@@ -60,6 +60,9 @@ COMMANDS_94F2EDB6 = """
 COMMANDS_7D229AF9 = """
 0 demo 2 --no-wait --trace demo.html --trace-all
 """
+COMMANDS_0FA40405 = """
+0 run diagrams/02-election/first-leader.raft --node plain-election --why 31ms
+"""
 # Between them, these levels use every optional feature of the own-Raft protocol.
 OWN_RAFT_LEVELS = (4, 15, 18, 21, 22, 23)
 
@@ -101,6 +104,9 @@ class Commands(ProgramTest):
         self.run_lines(COMMANDS_7D229AF9)
         for command in ("run", "demo", "explore", "campaign", "shell"):
             self.assertIn("--mine", self.raft(command, "--help"))
+
+    def test_commands_of_0fa40405(self) -> None:
+        self.run_lines(COMMANDS_0FA40405)
 
     def test_a_python_raft_of_94f2edb6_passes(self) -> None:
         command = shlex.join([sys.executable, str(HERE / "94f2edb6/own_raft.py")])

@@ -24,6 +24,9 @@ class Scenarios(ProgramTest):
     def test_the_diagrams_of_7d229af9_pass(self) -> None:
         self.check_diagrams("7d229af9")
 
+    def test_the_diagrams_of_0fa40405_pass(self) -> None:
+        self.check_diagrams("0fa40405")
+
     def check_diagrams(self, release: str) -> None:
         subprocess.run(["tar", "-xJf", HERE / release / "diagrams.tar.xz"], cwd=self.folder,
                        check=True)

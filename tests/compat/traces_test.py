@@ -8,22 +8,23 @@ import jsonschema
 from raft_program import HERE, RELEASES, ROOT, ProgramTest
 
 FORMS = ("terminal", "transcript", "html", "svg", "shiviz", "history", "perfetto")
+TRACES = [*(HERE / release / "every_kind.jsonl" for release in RELEASES),
+          HERE / "0fa40405/request.jsonl"]
 
 
 class Traces(ProgramTest):
     def test_every_line_fits_the_schema(self) -> None:
         schema = json.loads((ROOT / "docs/trace.schema.json").read_text(encoding="utf-8"))
         validator = jsonschema.Draft202012Validator(schema)
-        for release in RELEASES:
-            for line in (HERE / release / "every_kind.jsonl").read_bytes().splitlines():
-                with self.subTest(release=release, line=line):
+        for trace in TRACES:
+            for line in trace.read_bytes().splitlines():
+                with self.subTest(trace=trace, line=line):
                     self.assertTrue(validator.is_valid(json.loads(line)))
 
     def test_every_form_can_be_made(self) -> None:
-        for release in RELEASES:
+        for trace in TRACES:
             for form in FORMS:
-                with self.subTest(release=release, form=form):
-                    trace = HERE / release / "every_kind.jsonl"
+                with self.subTest(trace=trace, form=form):
                     self.assertTrue(self.raft("trace", trace, "--to", form).strip())
 
     def test_a_refused_request_is_shown_as_rejected(self) -> None:

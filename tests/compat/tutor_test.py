@@ -176,6 +176,23 @@ class Release7d229af9(TutorTest):
         self.check_saved_programs([self.labels[label] for label in ("2e", "2f", "7d")])
 
 
+class Release0fa40405(TutorTest):
+    """Its archive has the three exercises that it added, which reproductions_test.py grades."""
+
+    def test_its_edition_keeps_its_labels_and_order(self) -> None:
+        subprocess.run(["tar", "-xJf", HERE / "7d229af9/my.tar.xz"], cwd=self.folder, check=True)
+        lines = (HERE / "0fa40405/labels.txt").read_text(encoding="utf-8").splitlines()
+        self.assertEqual([*self.grade("--main-path", "--edition", "0.6")],
+                         [f"exercise {line.split()[0]}" for line in lines])
+
+    def test_a_saved_program_keeps_its_number_and_all_its_files(self) -> None:
+        subprocess.run(["tar", "-xJf", HERE / "0fa40405/my.tar.xz"], cwd=self.folder, check=True)
+        self.check_progress()
+        programs = sorted(self.folder.glob("my/[0-9]*/*"))
+        self.assertEqual(len(programs), 3)
+        self.check_saved_programs(programs)
+
+
 def number(exercise: Path) -> str:
     return f"{int(exercise.parent.name[:2])}.{int(exercise.name[:2])}"
 
