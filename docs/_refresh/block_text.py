@@ -283,7 +283,8 @@ class BlockText:
 
     def clause(self, block: Block) -> str:
         clause = clauses.clauses()[block.argument]
-        return f"> **{clauses.label(clause)}** {escaped(clause['says'])} <sub>{clause['from']}</sub>"
+        label = clauses.label(clause)
+        return f"> **{label}** {escaped(clause['says'])} <sub>{clause['from']}</sub>"
 
     def clauses(self, _: Block) -> str:
         return "\n".join(f"- {escaped(clause['says'])} <sub>{clause['from']}</sub>"

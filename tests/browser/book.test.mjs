@@ -106,7 +106,8 @@ inBook('a question in other words finds its answer first', 'search.html', {}, as
     const { href } = await first(query);
     assert.ok(href.startsWith(`docs/questions.html#${anchor}`), `${query}: ${href}`);
   }
-  assert.match((await first('synchronized clocks')).text, /clocks\?.*No\. Only the optional lease read/);
+  assert.match((await first('synchronized clocks')).text,
+    /clocks\?.*No\. Only the optional lease read/);
 
   // These name a topic, although some questions have their words.
   for (const [query, target] of Object.entries({
