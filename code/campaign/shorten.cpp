@@ -8,7 +8,7 @@
 #include <map>
 #include <utility>
 
-#include "campaign/stall_scenario.h"
+#include "campaign/restated_failure.h"
 #include "core/ensure.h"
 #include "scenario/scenario_printer.h"
 #include "scenario/scenario_run.h"
@@ -260,12 +260,13 @@ ShortRun shorten_against(const NodeType& reference, const DrawnRun& run, const N
   ensure(run.failure.has_value(), "a run that has failed");
   // A reader's code is not optimized, and each trial of a stall runs until its deadline.
   const std::uint64_t max_steps = run.failure->invariant ? 40'000'000 : 6'000'000;
-  const auto stall = run.failure->invariant ? std::nullopt : restate_as_stall(run, node, reference);
-  const DrawnRun& failed = stall ? *stall : run;
+  const auto restated =
+      run.failure->invariant ? std::nullopt : restate_failure(run, node, reference);
+  const DrawnRun& failed = restated ? *restated : run;
   Trials trials(failed, node, reference, going_on, max_steps);
-  if (stall) trials.require_other_seeds();
+  if (restated) trials.require_other_seeds();
   ShortRun result = shorten_with(trials, failed, node);
-  if (stall) result.lines_before = run.lines.size() + 1;  // with the title
+  if (restated) result.lines_before = run.lines.size() + 1;  // with the title
   return result;
 }
 

@@ -39,7 +39,7 @@ ShortRun shorten(const DrawnRun& run, const NodeType& node, const std::function<
                  std::uint64_t most_steps = 40'000'000);
 
 /// The same for a reader's program, with the book's as `reference` in place of the complete node.
-/// A stall is restated first (campaign/stall_scenario.h).
+/// An unmet expectation is restated first (campaign/restated_failure.h).
 ShortRun shorten_against(const NodeType& reference, const DrawnRun& run, const NodeType& node,
                          const std::function<bool()>& going_on);
 

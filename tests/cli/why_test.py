@@ -72,9 +72,22 @@ class Steps(unittest.TestCase):
                  ("restriction-on", "--why", "9s"): r"nearest:\n.*ms +S\d .*\n$",
                  ("restriction-on", "--why", "soon"): "'soon' is not a time",
                  ("restriction-on", "--why", "1", "--seeds", "2"): "one run",
+                 ("restriction-on", "--why", "difference"): "add --mine",
                  ("first-leader", "--why", "1"): "plain node"}
         for arguments, expected in cases.items():
             self.assertRegex(self.run_raft(*arguments, status=2), expected)
+
+    def test_a_stall_is_reported_only_after_a_long_wait(self):
+        start = "node plain-safety\ntimeout S1\nrun 1s\n"
+        cases = {"crash S1 S2\nrun {}\nexpect leader": r"No leader was elected after 1,0\d\d ms",
+                 "crash S2 S3\npropose S1 x=1\nrun {}\nexpect committed x=1":
+                     r"Nothing was committed after \d\d ms",
+                 "pause S3\nagree x=1 on 1\nrun {}\nexpect commit S3 = 2": "S3 fell behind"}
+        for script, sentence in cases.items():
+            report = self.run_raft("-", "-q", scenario=start + script.format("1s"), status=1)
+            self.assertRegex(report, f"(?s)stalled.*{sentence}.*What to check")
+            report = self.run_raft("-", "-q", scenario=start + script.format("5ms"), status=1)
+            self.assertNotIn("stalled", report)
 
     def test_recording_does_not_change_the_events(self):
         self.assertEqual(self.saved("run.jsonl"), self.saved("run.jsonl", "--why", "0ms"))

@@ -24,6 +24,9 @@ set(REWRITER_TEST ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/rewriter_test.py)
 add_test(NAME plain.rewriter COMMAND ${REWRITER_TEST} Rewriting)
 add_area_test(NAME plain.rewriter_gcov COMMAND ${REWRITER_TEST} AgainstGcov AREAS mine)
 add_area_test(NAME plain.rewriter_awks COMMAND ${REWRITER_TEST} OtherAwks AREAS mine)
+test_program(function-diff-tests raft-core function_diff_test.cpp
+  ../../code/cli/mine/function_diff.cpp ../../code/cli/mine/source_statements.cpp AREAS mine)
+add_area_test(NAME plain.function_diff COMMAND function-diff-tests --gtest_brief=1 AREAS mine)
 add_area_test(NAME plain.fuzzer
   COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/fuzzer_test.py -v AREAS plain-short)
 

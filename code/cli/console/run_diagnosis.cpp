@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <numeric>
 #include <optional>
+#include <span>
 #include <variant>
 
 #include "cli/console/book_comparison.h"
@@ -57,6 +58,20 @@ std::optional<RunFailure> first_failure(const ScenarioRun& run, ScenarioRun& aga
   return find_stall(again.stage(), *statement).value_or(unmet_expectation(problem, again.stage()));
 }
 
+// The last statement stays. So do the repairs, or a fault that is left over could cause the stall.
+std::vector<Statement> kept_statements(std::span<const Statement> all,
+                                       const std::vector<std::size_t>& positions) {
+  std::vector<Statement> kept;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const bool repairs = std::holds_alternative<action::Heal>(all[i].action) ||
+                         std::holds_alternative<action::Release>(all[i].action);
+    if (repairs || i + 1 == all.size() || std::ranges::binary_search(positions, i)) {
+      kept.push_back(all[i]);
+    }
+  }
+  return kept;
+}
+
 }  // namespace
 
 Diagnosis diagnose(const ScenarioRun& run) {
@@ -88,31 +103,28 @@ std::vector<std::string> shrink_stalled_run(const ScenarioRun& run) {
   const Statement* failed = run_to_failure(again, run.failures().front().line);
   if (failed == nullptr) return {};
 
-  const std::vector<Statement>& all = again.scenario().statements;
+  const std::span<const Statement> all(again.scenario().statements.data(), failed + 1);
   StageSetup setup = run.stage().setup();
   setup.title.clear();
   setup.record = true;
   std::uint64_t steps = 0;
   const auto only_yours_stalls = [&](const std::vector<std::size_t>& positions) {
     if (steps > max_shrinking_steps) return false;
-    Scenario scenario{.setup = setup};
-    for (const std::size_t position : positions) scenario.statements.push_back(all[position]);
-    scenario.statements.push_back(*failed);
+    const Scenario scenario{.setup = setup, .statements = kept_statements(all, positions)};
     if (!run_scenario(scenario, {.node = &*books_node, .record = false}).passed()) return false;
     const ScenarioRun trial = run_scenario(scenario);
     steps += trial.stage().counts().steps;
     return !trial.passed() && trial.failures().front().line == failed->line &&
            !trial.stage().violation() && find_stall(trial.stage(), *failed);
   };
-  std::vector<std::size_t> before(static_cast<std::size_t>(failed - all.data()));
+  std::vector<std::size_t> before(all.size() - 1);
   std::iota(before.begin(), before.end(), std::size_t{0});
-  const std::vector<std::size_t> kept = shrink(before, only_yours_stalls, /*most_trials=*/400);
-  if (kept == before) return {};
+  const auto kept = kept_statements(all, shrink(before, only_yours_stalls, /*most_trials=*/400));
+  if (kept.size() == all.size()) return {};
 
   std::vector<std::string> lines;
   for (const Action& action : beginning_of(setup)) lines.push_back(to_text(action));
-  for (const std::size_t position : kept) lines.push_back(all[position].text);
-  lines.push_back(failed->text);
+  for (const Statement& statement : kept) lines.push_back(statement.text);
   return lines;
 }
 

@@ -95,7 +95,13 @@ void tell_what_was_wrong(const ScenarioRun& run, const RunInvocation& asked, con
   const auto& [failure, difference] = diagnosis;
   if (failure && failure->kind == RunFailure::Kind::stall) print_stall(run, *failure, screen);
   if (!note.empty()) fmt::print("\n{}", fitted(screen, note));
-  if (difference) print_difference(*difference, context, screen);
+  if (difference) return print_difference(*difference, context, screen);
+  if (failure && note.empty() && can_compare(*setup.node) && run.scenario().setup.record) {
+    fmt::print("\n{}",
+               fitted(screen,
+                      "No recorded step differs from the book's program. Check what steps don't "
+                      "show, such as returned values and the state machine's contents."));
+  }
 }
 
 std::string news_of(const SeedRuns& runs) {

@@ -48,30 +48,54 @@ bool awaits_higher_index(const Stage& stage, const Condition& condition) {
 
 // When each kind of progress last happened, or 0.
 struct LastProgress {
-  VirtualTime election{0};
+  VirtualTime leadership{0};  // the last moment at which a server led
   VirtualTime commit{0};
-  std::map<ServerId, VirtualTime> commit_on = {};
+  std::map<ServerId, VirtualTime> commit_on = {};  // or the server's start
   LogIndex highest_commit = {};
 };
 
+template <class... Kinds>
+bool is_event_of(const TraceEvent& event) {
+  return (std::holds_alternative<Kinds>(event.what) || ...);
+}
+
 LastProgress last_progress(const Trace& run) {
   LastProgress last;
+  std::map<ServerId, bool> leads;
   for (const TraceEvent& event : run.events) {
-    const auto* change = std::get_if<trace::RoleChanged>(&event.what);
-    if (change && change->role == RoleName::leader) last.election = event.at;
+    if (!event.server) continue;
+    if (is_event_of<trace::RoleChanged, trace::Crashed, trace::Stopped>(event)) {
+      if (leads[*event.server]) last.leadership = event.at;
+      const auto* change = std::get_if<trace::RoleChanged>(&event.what);
+      leads[*event.server] = change && change->role == RoleName::leader;
+    }
+    if (is_event_of<trace::Committed, trace::Joined, trace::Restarted>(event)) {
+      last.commit_on[*event.server] = event.at;
+    }
     const auto* commit = std::get_if<trace::Committed>(&event.what);
-    if (!commit || !event.server) continue;
-    last.commit_on[*event.server] = event.at;
-    if (commit->index > last.highest_commit) last.commit = event.at;
-    last.highest_commit = std::max(last.highest_commit, commit->index);
+    if (!commit || commit->index <= last.highest_commit) continue;
+    last.commit = event.at;
+    last.highest_commit = commit->index;
   }
   return last;
 }
 
+bool is_long_ago(const Stage& stage, VirtualTime time) {
+  return stage.now() - time >= std::chrono::milliseconds(stage.setup().timing.election_timeout_max);
+}
+
+// A cluster that has been idle until just now has not stalled.
+bool has_old_entry_after(const Stage& stage, LogIndex index) {
+  return std::ranges::any_of(stage.trace().events, [&](const TraceEvent& event) {
+    const auto* added = std::get_if<trace::Appended>(&event.what);
+    return added && added->first.value + added->entries.size() > index.value + 1 &&
+           is_long_ago(stage, event.at);
+  });
+}
+
 std::optional<RunFailure> stall_since(const Stage& stage, VirtualTime since,
                                       const std::string& what, const char* advice) {
-  const std::chrono::milliseconds timeout(stage.setup().timing.election_timeout_max);
-  if (stage.now() - since < timeout) return std::nullopt;
+  if (!is_long_ago(stage, since)) return std::nullopt;
   const std::string now = whole_milliseconds(stage.now());
   std::string text = since == VirtualTime{0}
                          ? fmt::format("{} in {}.", what, now)
@@ -94,15 +118,17 @@ std::optional<RunFailure> find_stall(const Stage& stage, const Statement& failed
   LastProgress last = last_progress(stage.trace());
   const std::optional<ServerId> leader = stage.leader();
   if (!leader && (needs_leader || needs_commit)) {
-    return stall_since(stage, last.election, "No leader was elected", election_advice);
+    return stall_since(stage, last.leadership, "No leader was elected", election_advice);
   }
   if (!leader || !needs_commit) return std::nullopt;
-  if (stage.view(*leader).log->last_index() > last.highest_commit) {
+  if (stage.view(*leader).log->last_index() > last.highest_commit &&
+      has_old_entry_after(stage, last.highest_commit)) {
     auto stall = stall_since(stage, last.commit, "Nothing was committed", commit_advice);
     if (stall) return stall;
   }
   for (const ServerId server : running_members(stage)) {
-    if (stage.view(server).commit_index >= last.highest_commit) continue;
+    const LogIndex commit = stage.view(server).commit_index;
+    if (commit >= last.highest_commit || !has_old_entry_after(stage, commit)) continue;
     const std::string what = to_string(server) + " fell behind. It committed nothing";
     auto stall = stall_since(stage, last.commit_on[server], what, follower_advice);
     if (stall) return stall;

@@ -35,7 +35,7 @@ constexpr const char* input_note =
     "to change their delays.";
 
 std::vector<std::string> as_rows(std::vector<std::string> phrases) {
-  if (phrases.empty()) return {"does not"};
+  if (phrases.empty()) return {"no such result"};
   if (phrases.size() > max_rows) {
     phrases[max_rows - 1] = fmt::format("and {} more", phrases.size() - max_rows + 1);
     phrases.resize(max_rows);
@@ -118,7 +118,9 @@ void add_changed_lines(FirstDifference& difference, const Trace& yours, const Tr
   const bool is_only_suspect = lines.size() == 1 && others.empty();
   if (is_only_suspect && has_violation(yours) && !has_violation(books)) return;
 
-  difference.note = "This difference may be harmless.";
+  difference.note = is_only_suspect
+                        ? "This difference may be harmless, but no other recorded line differs."
+                        : "This difference may be harmless.";
   if (lines.size() > max_named_lines) {
     difference.note += " Too many of this step's lines differ from the book's to name one.";
     return;

@@ -71,9 +71,10 @@ std::vector<Hunk> diff_functions(const FunctionBody& yours, const FunctionBody& 
     Hunk hunk = make_hunk(left.subspan(left_start, i - left_start),
                           right.subspan(right_start, j - right_start),
                           at_end ? yours.last_line : line_of(left[i]));
-    // Dropping the condition from `if (a) b;` changes that line.
     if (hunk.yours.empty() && !at_end && hunk.books.front() == line_of(right[j])) {
-      hunk.yours.push_back(hunk.next_line);
+      hunk.yours.push_back(hunk.next_line);  // `if (a) b;` has lost its condition
+    } else if (hunk.yours.empty() && i > 0 && left[i - 1].depth <= right[right_start].depth) {
+      hunk.next_line = left[i - 1].next_line;  // the gap may be at the end of a block
     }
     hunks.push_back(hunk);
   }

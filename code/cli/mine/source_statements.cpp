@@ -93,7 +93,9 @@ class FunctionParser {
   void add_statement(std::size_t start, unsigned depth) {
     SourceTokens tokens(tokens_.data() + start, tokens_.data() + at_);
     if (tokens.empty() || std::ranges::any_of(tokens, is_debug_print)) return;
-    body_.statements.push_back({std::move(tokens), depth});
+    const std::size_t following = at_ + (is_one_of(next(), {";", "{"}) ? 1 : 0);
+    const unsigned next_line = tokens_[std::min(following, tokens_.size() - 1)].line;
+    body_.statements.push_back({std::move(tokens), depth, next_line});
   }
 
   void parse_statement(unsigned depth) {

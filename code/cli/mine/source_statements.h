@@ -18,8 +18,9 @@ using SourceTokens = std::vector<SourceToken>;
 
 /// A simple statement, or the head of a compound one, such as `if (grant)` or `else`.
 struct SourceStatement {
-  SourceTokens tokens;  ///< never empty
-  unsigned depth = 0;   ///< the number of branches and loops around it
+  SourceTokens tokens;     ///< never empty
+  unsigned depth = 0;      ///< the number of branches and loops around it
+  unsigned next_line = 0;  ///< of the statement or the closing brace that follows
 };
 
 /// The statements of one function, without debug prints.

@@ -1,0 +1,17 @@
+#pragma once
+/// @file
+/// The fuzzer's expectations name the leaders and indexes of one run, so another program can fail
+/// them for no good reason. This restates a failure in terms that hold for every correct program.
+
+#include <optional>
+
+#include "campaign/draw.h"
+
+namespace raft {
+
+/// The same faults, followed by one statement that waits for a leader or a commit, or expects
+/// linearizability. Returns nothing unless `node` fails that statement and `reference` passes it.
+std::optional<DrawnRun> restate_failure(const DrawnRun& run, const NodeType& node,
+                                        const NodeType& reference);
+
+}  // namespace raft
