@@ -127,6 +127,7 @@ export class Causes {
 const reported = {
   RequestVote: 'role_changed',
   RequestVoteReply: 'voted',
+  AppendEntries: 'role_changed',
   AppendEntriesReply: 'appended',
 };
 const checked = ['role_changed', 'voted', 'appended', 'truncated', 'committed', 'restarted',

@@ -34,7 +34,7 @@ export function heightFor(names, width, hasLogs, inRows = false) {
 /** The size in which to draw: that of the `room`, or, where something would be cut off in it, a
  * larger one of the same shape, to be shrunk. */
 export function sizeFor(names, room, hasLogs, inRows = false) {
-  const zoom = Math.min(room.width / 1100, room.height / 420);
+  const zoom = Math.min(room.width / (hasLogs ? 1100 : 780), room.height / 420);
   if (inRows && zoom > 1) return scaled(room, 1 / zoom);
   const ring = names.length > 6 ? 250 : 215;
   const rows = rowsOf(names, room, hasLogs);

@@ -50,7 +50,10 @@ export class Captions {
     const event = this.model.events[n - 1];
     if (!event) return ['Press Play, or step with the arrow keys.'];
     if (n !== this.failure?.event) return [event.text];
-    const when = n > this.n ? `The run fails later, at ${milliseconds(event.t)} ms. ` : '';
-    return [when, h('strong', {}, `${this.failure.text} `), this.failure.advice];
+    const { kind, text, advice } = this.failure;
+    const verdict = h('strong', {}, `${text} `);
+    if (n <= this.n) return [verdict, advice];
+    if (kind === 'stall') return [verdict]; // it has its own times
+    return [`The run fails later, at ${milliseconds(event.t)} ms. `, verdict, advice];
   }
 }

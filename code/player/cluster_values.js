@@ -4,7 +4,7 @@ import { h } from '../drawing/html.js';
 import { timedHeading } from '../step_panel/step_panel.js';
 import { valuesRow } from '../step_panel/values_view.js';
 
-const common = ['role', 'current_term', 'voted_for', 'commit_index', 'last_applied', 'log'];
+const common = ['current_term', 'voted_for', 'commit_index', 'last_applied', 'log'];
 const byRole = { candidate: ['votes'], leader: ['next_index', 'match_index'] };
 
 /**
@@ -19,7 +19,8 @@ export function clusterValues(origins, view, n) {
   const rows = [...servers.values()].map(({ name: server, role, up }) => {
     const last = steps.findLastIndex((step) => step.server === server && step.events[0] <= n);
     const position = { server, time, index: last + 1 };
-    const variables = [...common, ...(byRole[role] ?? [])].flatMap((name) => {
+    const names = up ? ['role', ...common, ...(byRole[role] ?? [])] : common;
+    const variables = names.flatMap((name) => {
       const value = name === 'role' ? role : origins.valueAt(position, name);
       return value === undefined ? [] : [view.variable(position, [name, value])];
     });

@@ -25,12 +25,14 @@ export class CodePane {
    * @param {import('../step_panel/recording.js').Recording} recording
    * @param {object} options
    * @param {import('./difference.js').Difference | null} [options.difference]
+   * @param {import('./verdict.js').Failure | null} options.failure
    * @param {(n: number) => void} options.goTo moves the player to the moment after event `n`
    * @param {(n: number, source: string) => void} options.jump as in navigation.js
    */
-  constructor(root, recording, { difference, goTo, jump }) {
+  constructor(root, recording, { difference, failure, goTo, jump }) {
     this.recording = recording;
     this.difference = difference;
+    this.failure = failure;
     this.origins = new Origins(recording);
     /** @param {import('../step_panel/origins.js').Origin} origin */
     const follow = ({ step, name, event }) => jump(event ?? endOf(step), name);
@@ -60,7 +62,7 @@ export class CodePane {
    * @param {boolean} hasBegun until then, the servers' startup code is shown only on request
    */
   show(choice, n, hasBegun) {
-    const step = hasBegun || choice || this.search.line ? this.recording.stepFor(choice, n) : null;
+    const step = hasBegun || choice || this.search.line ? this.#stepFor(choice, n) : null;
     const inputs = [step, choice];
     if (inputs.every((input, i) => input === this.#shown[i])) return;
     this.#shown = inputs;
@@ -73,6 +75,18 @@ export class CodePane {
   select(line) {
     this.search.select(line);
     this.panel.code.select(line);
+  }
+
+  /**
+   * A stall is reported at the run's last event, whose step is not to blame for it.
+   * @param {{ kind: string, n?: number, source?: string } | null} choice
+   * @param {number} n
+   * @returns {Step | null}
+   */
+  #stepFor(choice, n) {
+    const isStall = this.failure?.kind === 'stall' && choice?.n === this.failure.event;
+    const wantsStep = choice?.source || choice?.n === this.differenceEvent;
+    return isStall && !wantsStep ? null : this.recording.stepFor(choice, n);
   }
 
   /**

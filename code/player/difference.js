@@ -23,7 +23,7 @@ import { valuesRow } from '../step_panel/values_view.js';
  * @returns {HTMLElement}
  */
 export function differenceNote({ kind, text, yours, books, note }, step) {
-  const repeatsHeading = kind === 'behavior' && step && text.includes(step.heading);
+  const repeatsHeading = kind !== 'input' && step && text.includes(step.heading);
   return h(
     'div',
     { class: 'step-difference' },

@@ -75,6 +75,7 @@ class Player {
     byId('difference').hidden = !difference;
     this.code = new CodePane(byId('code'), recording, {
       difference,
+      failure: this.failure,
       jump: (n, source) => this.navigation.jump(n, source),
       goTo: (n) => {
         this.playback.pause();
@@ -167,7 +168,7 @@ class Player {
   }
 
   #litNow() {
-    if (!this.lit || this.choice.kind === 'entry') return undefined;
+    if (!this.lit || this.choice.kind === 'entry' || this.code) return undefined;
     const servers = new Set();
     const messages = new Set();
     for (const n of this.lit) {

@@ -19,7 +19,7 @@ const descriptions = {
 };
 const remarks = {
   different: "This line differs from the book's.",
-  'after-gap': "The book's program runs another statement here.",
+  'after-gap': "The book's program runs an additional statement here.",
 };
 
 export class CodeView {
@@ -89,7 +89,7 @@ export class CodeView {
     this.#rows.clear();
     const needed = calls.filter(({ lines }) =>
       lines.some((line) => line === deciding || this.#marks.has(line)));
-    const differs = [...this.#marks.values()].some((kind) => kind !== 'source');
+    const differs = [...this.#marks.values()].includes('different');
     /** @type {(call: Call) => boolean} */
     const isContext = (call) => !differs || (this.#marks.size === 1 && invokes(call, needed[0]));
     const listed = calls.filter((call) =>

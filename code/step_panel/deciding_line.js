@@ -45,7 +45,10 @@ export function assignments({ calls }, variable) {
  * @returns {Line[]} the lines that wrote to the variable, or built such a message
  */
 export function sourceLines(step, name) {
-  if (!/^[A-Z]/.test(name)) return assignments(step, name);
+  if (!/^[A-Z]/.test(name)) {
+    const isEmpty = step.variables.some(([each, , after]) => each === name && after === 'none');
+    return assignments(step, name).filter(({ text }) => isEmpty || !text.includes('.reset()'));
+  }
   const construction = new RegExp(String.raw`\b${name}(\s+\w+)?\s*[{(;=]`);
   return effectiveLines(step.calls).filter((line) => construction.test(codeOf(line)));
 }
@@ -57,14 +60,14 @@ export function sourceLines(step, name) {
  */
 export function decidingLine(step) {
   const main = step.calls.filter(({ folded }) => !folded);
-  const inFirstFile = main.filter(({ lines }) => lines[0].file === main[0].lines[0].file);
-  const lines = effectiveLines(inFirstFile);
+  const raft = main.filter(({ lines }) => lines[0].file.name === 'raft.h');
+  const lines = effectiveLines(raft);
   /** @type {(variable: string) => Line | undefined} */
   const change = (variable) =>
     step.variables.some(([name, , after]) => name === variable && after !== undefined)
       ? assignments({ ...step, calls: main }, variable).at(-1)
       : undefined;
-  const handler = main.find(({ name }) => name.startsWith('handle_')) ?? main[0];
+  const handler = raft.findLast(({ name }) => name.startsWith('handle_')) ?? raft[0] ?? main[0];
   const refusal = step.error && step.heading.endsWith('starts') ? effectiveLines(main) : [];
   const isReplicated = step.heading.includes('AppendEntriesReply');
   return crashedLine(step) ??

@@ -126,10 +126,10 @@ for (const [width, height, colorScheme] of [[1366, 768, 'dark'], [390, 844, 'lig
         assert.match(await marked.innerText(), /void send\(/);
         assert.ok(await isInView(marked));
         assert.match(await page.innerText('.step-difference'), /<i>a<\/i>[^]*harmless/);
-        assert.match(await page.innerText('#caption'), /later.*committed\. Check <b>this/);
+        assert.match(await page.innerText('#caption'), /^Nothing was committed\.$/);
         await press(page, 'v');
-        assert.match(await page.innerText('#caption'), /^Nothing was committed/);
-        assert.equal(await marked.count(), 0);
+        assert.match(await page.innerText('#caption'), /committed\. Check <b>this/);
+        assert.match(await heading(page), /The servers' variables/);
         await page.click('#difference');
         assert.ok(await isInView(marked));
       }));

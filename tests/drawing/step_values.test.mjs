@@ -88,6 +88,9 @@ test('a step opens on the line that decided it', () => {
     ['05-membership/bug-of-2015', '197ms', /become_leader/],
     ['07-storage/rot', '65ms', /keep the server stopped/],
   ]) assert.match(decidingLine(stepAt(scenario, time).step).text, line);
+  const { model, byEvent } = recordingOf(record('10-availability/hand-over', '.html'));
+  const won = model.events.findLast(({ role }) => role === 'leader');
+  assert.match(decidingLine(byEvent.get(won.seq)).text, /become_leader/);
 });
 
 test('a server that refuses to start has forgotten nothing', () => {
