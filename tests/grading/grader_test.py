@@ -332,7 +332,8 @@ class WholeRuns(InClassroom):
         done = self.room.grade("--exercises", "1.2,2.3", "-o", "out.CSV", "-o", "out.xml")
         self.assertEqual(done.returncode, 1, done.stderr)
         self.assertTrue(done.stderr.startswith("This is not a sandbox."))
-        self.assertRegex(done.stdout, r"ada +2/2  passed\nbob +0/2  failed\n")
+        self.assertRegex(done.stdout, r"ada +2/2  passed\n +Same as the book's code: 2\.3\.\n"
+                                      r"bob +0/2  failed\n")
         self.assertEqual(statuses(self.room.students()["bob"]),
                          {"exercise 1.2": "failed", "exercise 2.3": "missing"})
         self.assertIn(b'"ada","passed",2,2,', (self.room.top / "out.CSV").read_bytes())
