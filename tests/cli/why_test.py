@@ -79,10 +79,10 @@ class Steps(unittest.TestCase):
 
     def test_a_stall_is_reported_only_after_a_long_wait(self):
         start = "node plain-safety\ntimeout S1\nrun 1s\n"
-        cases = {"crash S1 S2\nrun {}\nexpect leader": r"No leader was elected after 1,0\d\d ms",
+        cases = {"crash S1 S2\nrun {}\nexpect leader": r"No leader was elected between 1,0\d\d ms",
                  "crash S2 S3\npropose S1 x=1\nrun {}\nexpect committed x=1":
-                     r"Nothing was committed after \d\d ms",
-                 "pause S3\nagree x=1 on 1\nrun {}\nexpect commit S3 = 2": "S3 fell behind"}
+                     r"Nothing was committed between \d\d ms",
+                 "isolate S3\nagree x=1 on 1\nrun {}\nexpect commit S3 = 2": "S3 fell behind"}
         for script, sentence in cases.items():
             report = self.run_raft("-", "-q", scenario=start + script.format("1s"), status=1)
             self.assertRegex(report, f"(?s)stalled.*{sentence}.*What to check")

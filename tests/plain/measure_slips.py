@@ -3,8 +3,8 @@
 
     tests/plain/measure_slips.py [NAME...]
 
-Each slip of slips.toml runs on its chapter's scenarios, and in the fuzzer if they all pass. The exit
-code is 1 if a report points elsewhere without saying that the difference may be harmless.
+Each slip of slips.toml runs on its chapter's scenarios, and in the fuzzer if they all pass. The
+exit code is 1 if a report points elsewhere without saying that the difference may be harmless.
 """
 
 import json

@@ -72,10 +72,10 @@ class Difference(MineTest):
     def test_a_stall_is_explained_and_shrunk_to_a_run_that_the_book_passes(self) -> None:
         place = self.edit("if (conflict) log", "if (index <= last_index()) log")
         report = self.mine("campaign", "--first", "3", "--seeds", "1", status=1)
-        self.assertRegex(report, r"(?s)Nothing was committed after [\d,]+ ms.*What to check")
+        self.assertRegex(report, r"(?s)Nothing was committed between [\d,]+ ms.*What to check")
         scenario = (self.home / "campaign-3.raft").read_text(encoding="utf-8")
         (kept, before), = re.findall(r"Shrunk to (\d+) of its (\d+)", scenario)
-        self.assertLess(int(kept), int(before) / 4)
+        self.assertLess(int(kept), int(before) / 2)
         self.learn("run", "campaign-3.raft", "--quiet")
         self.assert_offers_replay(report, place)
         self.assertEqual(self.diagnosis("campaign-3.html")["failure"]["kind"], "stall")

@@ -33,6 +33,7 @@ ScenarioOverrides same_setup(const ScenarioRun& run) {
 const Statement* run_to_failure(ScenarioRun& run, std::size_t line) {
   while (const Statement* statement = run.upcoming()) {
     run.next();
+    if (statement->line != line) continue;
     for (const auto* problems : {&run.failures(), &run.passed_over()}) {
       if (!problems->empty() && problems->back().line == line) return statement;
     }
@@ -49,13 +50,21 @@ RunFailure unmet_expectation(const Diagnostic& problem, const Stage& stage) {
           .text = shortened(readable(text), max_length)};
 }
 
-// Advances `again`, which is a new run of the same scenario, to the first failure of `run`.
-std::optional<RunFailure> first_failure(const ScenarioRun& run, ScenarioRun& again) {
-  if (run.passed()) return std::nullopt;
-  const Diagnostic& problem = (run.failures().empty() ? run.passed_over() : run.failures()).front();
-  const Statement* statement = run_to_failure(again, problem.line);
-  if (statement == nullptr || again.stage().violation()) return std::nullopt;
-  return find_stall(again.stage(), *statement).value_or(unmet_expectation(problem, again.stage()));
+struct FailedStatement {
+  const Statement* statement = nullptr;
+  std::optional<RunFailure> failure = {};
+};
+
+// The run's first stall, or else its first failure. `again` is a new run of the same scenario.
+FailedStatement main_failure(const ScenarioRun& run, ScenarioRun& again) {
+  FailedStatement first;
+  for (const Diagnostic& problem : run.failures().empty() ? run.passed_over() : run.failures()) {
+    const Statement* statement = run_to_failure(again, problem.line);
+    if (statement == nullptr || again.stage().violation()) break;
+    if (const auto stall = find_stall(again.stage(), *statement)) return {statement, stall};
+    if (!first.failure) first = {statement, unmet_expectation(problem, again.stage())};
+  }
+  return first;
 }
 
 // The last statement stays. So do the repairs, or a fault that is left over could cause the stall.
@@ -83,7 +92,7 @@ Diagnosis diagnose(const ScenarioRun& run) {
   const MutedOutput output(stdout);
   const MutedOutput errors(stderr);
   ScenarioRun again(run.scenario(), same_setup(run));
-  Diagnosis diagnosis{.failure = first_failure(run, again)};
+  Diagnosis diagnosis{.failure = main_failure(run, again).failure};
   if (book_fails_alike(run)) {
     if (diagnosis.failure) diagnosis.failure->advice.clear();
   } else if (can_compare(*stage.setup().node)) {
@@ -100,7 +109,7 @@ std::vector<std::string> shrink_stalled_run(const ScenarioRun& run) {
   const MutedOutput output(stdout);
   const MutedOutput errors(stderr);
   ScenarioRun again(run.scenario(), same_setup(run));
-  const Statement* failed = run_to_failure(again, run.failures().front().line);
+  const Statement* failed = main_failure(run, again).statement;
   if (failed == nullptr) return {};
 
   const std::span<const Statement> all(again.scenario().statements.data(), failed + 1);
@@ -112,9 +121,9 @@ std::vector<std::string> shrink_stalled_run(const ScenarioRun& run) {
     if (steps > max_shrinking_steps) return false;
     const Scenario scenario{.setup = setup, .statements = kept_statements(all, positions)};
     if (!run_scenario(scenario, {.node = &*books_node, .record = false}).passed()) return false;
-    const ScenarioRun trial = run_scenario(scenario);
+    const ScenarioRun trial = run_scenario(scenario, {.go_on = true});
     steps += trial.stage().counts().steps;
-    return !trial.passed() && trial.failures().front().line == failed->line &&
+    return !trial.failures().empty() && trial.failures().back().line == failed->line &&
            !trial.stage().violation() && find_stall(trial.stage(), *failed);
   };
   std::vector<std::size_t> before(all.size() - 1);

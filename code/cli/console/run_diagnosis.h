@@ -10,7 +10,7 @@
 
 namespace raft {
 
-/// The run's first failure, and with --mine its first difference from the book's program.
+/// The run's stall or first failure, and with --mine its first difference from the book's program.
 Diagnosis diagnose(const ScenarioRun& run);
 
 /// For a run of the reader's code that stalled: a shorter scenario with the same failure, which the

@@ -96,11 +96,8 @@ bool has_old_entry_after(const Stage& stage, LogIndex index) {
 std::optional<RunFailure> stall_since(const Stage& stage, VirtualTime since,
                                       const std::string& what, const char* advice) {
   if (!is_long_ago(stage, since)) return std::nullopt;
-  const std::string now = whole_milliseconds(stage.now());
-  std::string text = since == VirtualTime{0}
-                         ? fmt::format("{} in {}.", what, now)
-                         : fmt::format("{} after {}, although the run waited until {}.", what,
-                                       whole_milliseconds(since), now);
+  std::string text = fmt::format("{} between {} and {}.", what, whole_milliseconds(since),
+                                 whole_milliseconds(stage.now()));
   return RunFailure{RunFailure::Kind::stall, stage.trace().events.size(), "Stalled",
                     std::move(text), advice};
 }

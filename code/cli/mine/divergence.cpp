@@ -1,6 +1,7 @@
 #include "cli/mine/divergence.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <variant>
 
 namespace raft::mine {
@@ -14,6 +15,17 @@ void keep_first(std::optional<Divergence>& first, const Divergence& next) {
 bool has_unmatched_step(const Trace& run, const Trace& other, std::size_t position) {
   if (position >= run.steps.size()) return false;
   return position < other.steps.size() || !has_violation(other);
+}
+
+// The invariants also see state that steps don't record, such as the state machine's.
+std::optional<Divergence> violation_in(const IndexedRun& run, std::size_t position) {
+  for (const std::uint64_t event : run.events[position]) {
+    const auto* violated = std::get_if<trace::Violated>(&run.trace.events[event - 1].what);
+    if (violated == nullptr) continue;
+    return Divergence{.position = position,
+                      .contrast = {{"violates " + violated->invariant}, {"violates no invariant"}}};
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -47,7 +59,9 @@ Alignment align_runs(const IndexedRun& yours, const IndexedRun& books, unsigned 
   if (other_save || other_timer) return {i, other_save ? other_save : other_timer};
   const bool inputs_differ = has_unmatched_step(yours.trace, books.trace, i) ||
                              has_unmatched_step(books.trace, yours.trace, i);
-  return inputs_differ ? Alignment{i, Divergence{input, i}} : Alignment{i};
+  if (inputs_differ) return {i, Divergence{input, i}};
+  if (i == 0 || has_violation(books.trace)) return {i};
+  return {i, violation_in(yours, i - 1)};
 }
 
 }  // namespace raft::mine

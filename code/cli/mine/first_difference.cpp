@@ -118,9 +118,10 @@ void add_changed_lines(FirstDifference& difference, const Trace& yours, const Tr
   const bool is_only_suspect = lines.size() == 1 && others.empty();
   if (is_only_suspect && has_violation(yours) && !has_violation(books)) return;
 
-  difference.note = is_only_suspect
-                        ? "This difference may be harmless, but no other recorded line differs."
-                        : "This difference may be harmless.";
+  difference.note =
+      is_only_suspect
+          ? "No other recorded line differs, so start here, though a difference may be harmless."
+          : "This difference may be harmless.";
   if (lines.size() > max_named_lines) {
     difference.note += " Too many of this step's lines differ from the book's to name one.";
     return;
