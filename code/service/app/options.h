@@ -14,8 +14,6 @@
 
 namespace raft::service {
 
-struct Config;
-
 struct Options {
   MemberSettings member = {};
   TlsFiles client_tls = {};             ///< of clients
@@ -49,9 +47,5 @@ struct Options {
 /// say about it is printed, and then the exit code comes instead: 0 if help was asked for, or what
 /// the options are ("check-config" as the first word), 2 if something is wrong.
 std::expected<Options, int> options_in(int count, char** words);
-
-/// A step of options_in(), in listen_urls.cpp. Fills in the default URLs of `config` and the
-/// addresses of `options`, whose TLS files must be set. An error names its options as flags.
-std::expected<void, std::string> set_listen_addresses(Config& config, Options& options);
 
 }  // namespace raft::service
