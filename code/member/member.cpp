@@ -183,7 +183,8 @@ void Member::tick() {
   parts.barrier.tick();
   parts.cluster.tick();
   parts.probe.tick();
-  parts.watches.tick(parts.cluster.leader_lost());
+  // Clients close a watch for good after `no_leader`, but retry one whose creation times out.
+  parts.watches.tick(parts.cluster.leader_lost() && !parts.requests.is_replaying());
   parts.corruption.tick();
 }
 

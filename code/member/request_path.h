@@ -49,12 +49,13 @@ class RequestPath {
   void tick();
   /// Fails all pending and future requests.
   void stop();
+  /// Whether the member has yet to catch up after a restart or a join. New watches wait for that.
+  bool is_replaying() const;
 
  private:
   using Outcome = std::expected<Result, store::Error>;
 
   void advance(PendingRequest& request);
-  bool is_replaying() const;
   bool is_leaderless() const;
   bool must_catch_up(const PendingRequest& pending) const;
   void catch_up(PendingRequest& request);

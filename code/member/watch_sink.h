@@ -16,7 +16,8 @@ struct WatchSink {
   /// client costs no memory. Each response has its own revision, which replaces the header's.
   std::function<void(const Header&, std::vector<store::WatchResponse>)> on_responses = {};
   /// If set, it is called once when the member has had no leader for an election timeout. The
-  /// client should then try another member (etcd's `hasleader`).
+  /// client should then try another member (etcd's `hasleader`). A member that is still catching
+  /// up after its start lets new watches time out instead.
   std::function<void()> on_leader_lost = {};
   /// A watch could not be created for a temporary reason, or the client must log in again
   /// (`user_empty`, `invalid_auth_token`). End the whole stream as unavailable, so that the client

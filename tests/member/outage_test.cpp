@@ -26,12 +26,14 @@ class Watcher {
       host.member->acknowledge_watch(stream_);
     };
     sink.on_unavailable = [this](Error error) { ended = error; };
+    sink.on_leader_lost = [this] { leader_lost = true; };
     stream_ = host.member->open_watch_stream(sink);
     cluster.call(host, CreateWatchRequest{stream_, {.key = "k", .start_revision = 1}}, context);
     cluster.run_for(Millis(100));
   }
 
   bool canceled = false;
+  bool leader_lost = false;
   std::optional<Error> ended;
   std::vector<std::string> values;
 
@@ -61,6 +63,23 @@ TEST(AnOutage, EndsTheStreamOfANewWatchWhichCanThenResume) {
   const Watcher second(cluster, host, {});
   cluster.put(host, "k", "after");
   EXPECT_THAT(second.values, testing::ElementsAre("before", "after"));
+}
+
+TEST(ARestartedMember, ReportsALostLeaderToWatchersOnlyAfterItHadOne) {
+  TestCluster cluster;
+  Host& host = cluster.follower();
+  crash_all(cluster);
+  cluster.start(host);
+  const Watcher early(cluster, host, {});
+  EXPECT_FALSE(early.leader_lost);
+  EXPECT_EQ(early.ended, Error::timeout);
+
+  start_all(cluster);
+  const Watcher late(cluster, host, {});
+  EXPECT_FALSE(late.leader_lost);
+  for (const Host& other : cluster.hosts()) cluster.cut(other, host, seconds(60));
+  cluster.run_for(seconds(10));
+  EXPECT_TRUE(late.leader_lost);
 }
 
 TEST(AnOutage, EndsTheStreamIfTheMemberCannotLookUpTheToken) {

@@ -66,7 +66,8 @@ class OneMemberReturnsFirst(unittest.TestCase):
                 "watch": {"create_request": {"key": b64("key")}}, "lease/keepalive": {"ID": lease},
                 "kv/range": {"key": b64("key")}, "election/observe": {"name": b64("election")},
                 "auth/authenticate": {"name": "root", "password": "secret"}}.items()}
-            login = client.attempt("Authenticate", name="root", password="secret")
+            login = client.attempt("Authenticate", name="root", password="secret",
+                                   metadata=[("hasleader", "true")])
         for name, call in calls.items():
             with self.subTest(name):
                 self.assertEqual(call.result(), TIMED_OUT)
@@ -85,19 +86,30 @@ class OneMemberReturnsFirst(unittest.TestCase):
             self.assertEqual([event.kv.value for event in watch.receive().events], [b"before"])
 
     def test_a_watch_of_the_go_client_resumes_although_its_login_times_out(self):
+        # Unlike `etcdctl watch`, this command does not ask to fail when there is no leader.
+        self.check_resumes("elect", "--listen", "election", login=True)
+
+    def test_a_watch_that_requires_a_leader_resumes(self):
+        self.check_resumes("watch", "--rev=1", "election/leader", login=False)
+
+    def test_a_watch_that_requires_a_leader_and_a_login_resumes(self):
+        self.check_resumes("watch", "--rev=1", "election/leader", login=True)
+
+    def check_resumes(self, *arguments: str, login: bool) -> None:
         cluster = GrpcCluster(self.addCleanup, RAFTD, "--bcrypt-cost", "4", "--log-level", "debug")
         first, *others = cluster.start().members
         client = cluster.client(first)
         client.call("Put", key=b"election/leader", value=b"before")
-        client.call("UserAdd", name="root", password="secret")
-        client.call("RoleAdd", name="root")
-        client.call("UserGrantRole", user="root", role="root")
-        client.call("AuthEnable")
-        token = [("token", client.call("Authenticate", name="root", password="secret").token)]
+        token = []
+        if login:
+            client.call("UserAdd", name="root", password="secret")
+            client.call("RoleAdd", name="root")
+            client.call("UserGrantRole", user="root", role="root")
+            client.call("AuthEnable")
+            token = [("token", client.call("Authenticate", name="root", password="secret").token)]
+            arguments = ("--user=root:secret", *arguments)
 
-        # Unlike `etcdctl watch`, this command does not ask to fail when there is no leader.
-        command = cluster.processes.command("--user=root:secret", "elect", "--listen", "election",
-                                            at=first)
+        command = cluster.processes.command(*arguments, at=first)
         output = Path(first.folder, "observed")
         with open(output, "wb") as file:
             observer = subprocess.Popen(command, stdout=file, stderr=file, env=environment())
@@ -113,7 +125,7 @@ class OneMemberReturnsFirst(unittest.TestCase):
         observe(b"first value")
         cluster.processes.stop(signal.SIGKILL)
         first.start()
-        first.wait_until_it_says(TIMED_OUT.message)
+        wait_until(lambda: TIMED_OUT.message in first.log() or observer.poll() is not None)
         for member in others:
             member.start()
         observe(b"second value")

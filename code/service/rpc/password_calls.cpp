@@ -48,8 +48,12 @@ Unary* PasswordCalls::authenticate(ClientCall& call,
     if (passwords_.add(password_job(call, check))) return;
     call.finish(login_status(store::Error::too_many_requests));
   };
-  const member::InspectRequest catch_up{member::Privilege::anyone, /*linearizable=*/true};
-  backend_.runtime().submit(catch_up, context, look_up);
+  backend_.runtime().post([context, look_up](member::Member& member) mutable {
+    // After a restart of the whole cluster, `no_leader` would close the client's watches too.
+    if (member.status().leader_changes == 0) context.require_leader = false;
+    const member::InspectRequest catch_up{member::Privilege::anyone, /*linearizable=*/true};
+    member.submit(catch_up, std::move(context), look_up);
+  });
   return reactor;
 }
 
