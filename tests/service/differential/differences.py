@@ -81,6 +81,7 @@ EARLY_CHANGES = Difference("Changes after a restart")
 LEADER_CHANGE = Difference("Requests during a leader change")  # ../follower_test.py
 RESPONSE_SIZE = Difference("Response size")  # ../large_response_test.py
 LEASE_CHECKPOINTS = Difference("Lease checkpoints")  # ../lease_faults_test.py
+HTTP_RENEWALS = Difference("Renewals in one HTTP request")
 SNAPSHOT_FORMAT = Difference("Snapshot format")  # ../backup_test.py
 DEFRAGMENT = Difference("Defragment")
 DOWNGRADE = Difference("Downgrade")
