@@ -30,6 +30,27 @@ struct BusyCluster : RaftCluster {
     return server(1).configuration().voters == std::set<ServerId>{1, 2, 3} ? "abandoned" : "made";
   }
 
+  // Starts to add S4, and returns when it has finished this many slow rounds. Until then, the
+  // network withholds the leader's newest entry from S4, so each command ends exactly one round.
+  void run_slow_rounds(unsigned rounds) {
+    Server& s1 = server(1);
+    s1.settings.max_entries_per_message = 1;
+    is_lost = [&s1](const Message& message) {
+      const auto* request = std::get_if<AppendEntries>(&message.body);
+      return message.to == 4 && request &&
+             request->prev_log_index + request->entries.size() == s1.last_index() &&
+             !request->entries.empty();
+    };
+    s1.change_voters({1, 2, 3, 4});
+    for (unsigned round = 0; round < rounds; ++round) {
+      wait(300);
+      const Index target = s1.last_index();
+      s1.propose("x=2");
+      for (int i = 0; i < 300 && server(4).last_index() < target; ++i) wait(1);
+    }
+    is_lost = [](const Message&) { return false; };
+  }
+
   void expect(const std::string& expected, unsigned ticks, const std::string& story) {
     if (testing::Test::HasFailure()) return;
     const std::string state = wait(ticks);
@@ -67,6 +88,15 @@ TEST(ASlowServer, gets_ten_rounds) {
   cluster.write_interval = 0;
   cluster.server(1).change_voters({1, 2, 3, 4});
   cluster.expect("made", 1000, "The operator tries again when the clients have stopped.");
+}
+
+TEST(TheTenthRound, is_the_last) {
+  BusyCluster nine(1);
+  nine.run_slow_rounds(9);
+  nine.expect("made", 300, "S4 had nine slow rounds, and can finish the tenth quickly.");
+  BusyCluster ten(1);
+  ten.run_slow_rounds(10);
+  ten.expect("abandoned", 300, "S4 had ten slow rounds, so it gets no eleventh.");
 }
 
 TEST(AServerThatDies, does_not_block_later_changes) {
