@@ -14,6 +14,7 @@ endfunction()
 
 chapter_test(reports reports_test.py -v AREAS plain-short)
 chapter_test(variation proof.py 2 --only backoff-by-default)
+chapter_test(recovery proof.py 5 --only inherited-joint-never-left)
 chapter_test(sample proof.py --sample 1 --seed 1 AREAS plain-short)
 find_program(CHAPTER_PROOF_COMPILER NAMES clang++ g++) # clang takes half the time
 foreach(chapter RANGE 2 13)

@@ -34,7 +34,7 @@ struct AimedFaults {
   void during_a_change() {
     Server* leader = wait_for(Role::leader);
     if (leader == nullptr) return;
-    cluster.run(rounds(4));  // for its no-op to commit
+    cluster.run(cluster.rounds(4));  // for its no-op to commit
     const Ids voters = other_voters(Membership(cluster, *leader).voters);
     if (leader->change_voters(voters) != ChangeResult::started) return;
     cluster.requested_voters[leader->id] = voters;
@@ -72,28 +72,23 @@ struct AimedFaults {
     during_an_election();
   }
 
-  std::size_t rounds(std::size_t count) const { return count * cluster.ticks_per_round; }
-  std::size_t timeouts(std::size_t count) const {
-    return count * cluster.settings.election_timeout_max;
-  }
-
   // Returns null if an earlier fault prevents it.
   Server* wait_for(Role role) {
-    const std::size_t end = cluster.now + timeouts(2);
+    const std::size_t end = cluster.now + cluster.timeouts(2);
     while (cluster.now < end && cluster.find(role) == nullptr) cluster.run_round();
     return cluster.find(role);
   }
 
   // Lets `event` get part of the way, and then splits the network, briefly or for several timeouts.
   void strike(const std::string& event) {
-    if (cluster.one_in(2)) cluster.run(rounds(cluster.below(5)));
+    if (cluster.one_in(2)) cluster.run(cluster.rounds(cluster.below(5)));
     Ids group = {cluster.any_of(cluster.all)};
     if (cluster.all.size() > 3) group.insert(cluster.any_of(cluster.all));
     cluster.heal();
     cluster.cut_off(group);
     cluster.note(event + "; only " + names_of(group) + (group.size() == 1 ? " is" : " are") +
                  " cut off");
-    cluster.run(1 + cluster.below(cluster.one_in(3) ? timeouts(3) : rounds(5)));
+    cluster.run(1 + cluster.below(cluster.one_in(3) ? cluster.timeouts(3) : cluster.rounds(5)));
 #if CHAPTER >= 8
     if (cluster.one_in(3)) take_snapshots();
 #endif

@@ -58,8 +58,9 @@
 #endif
 #ifndef WITHOUT_EARLIER_TESTS
 #include "failover_tests.h"
-#include "random_tests.h"
 #include "recovery_tests.h"
+// These come last, because they notice some of the same stalls but say less about them.
+#include "random_tests.h"
 #endif
 
 // This runs before the reader's main, and returns only if the program was not started as the tests.

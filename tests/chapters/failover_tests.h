@@ -15,8 +15,8 @@ inline InstallSnapshot first_snapshot() {
 
 // Calls `check` with S1, one of five voters, right after each event that leaves it in need of a
 // leader. S2 is the last leader or candidate that it knows.
-inline void for_each_past(void (*check)(Server)) {
-  const auto after = [check](const char* event, const Server& server) {
+inline void for_each_past(void (*check)(Server&)) {
+  const auto after = [check](const char* event, Server server) {
     situation = std::string("S1, one of five voters, ") + event;
     check(server);
   };
@@ -77,7 +77,7 @@ SECTION(2, "Starting an election");
 
 // A timeout may grow while the server knows no leader.
 TEST(every_server_without_a_leader_starts_an_election_in_time) {
-  for_each_past([](Server server) {
+  for_each_past([](Server& server) {
     const unsigned max = server.leader ? 301 : long_wait;
     expect_between("the ticks until its next election, with timeouts of 150 to 300",
                    ticks_until_election(server), 1, max);
@@ -88,7 +88,7 @@ TEST(every_server_without_a_leader_starts_an_election_in_time) {
 SECTION(2, "Counting votes");
 
 TEST(a_candidate_wins_although_a_minority_denies_its_vote_first) {
-  for_each_past([](Server server) {
+  for_each_past([](Server& server) {
     ticks_until_election(server);
     for (const ServerId id : {2U, 3U}) {
       deliver(server, id, server.current_term, RequestVoteReply{.vote_granted = false});
@@ -107,7 +107,7 @@ TEST(a_candidate_wins_although_a_minority_denies_its_vote_first) {
 SECTION(2, "One vote per term");
 
 TEST(every_server_without_a_leader_grants_the_first_request_of_a_new_term) {
-  for_each_past([](Server server) {
+  for_each_past([](Server& server) {
     if (server.role == Role::follower) tick(server, 150);  // see "Disruptive servers" in chapter 5
     for (const Term ahead : {1U, 50U}) {
       Server voter = server;
@@ -122,7 +122,7 @@ TEST(every_server_without_a_leader_grants_the_first_request_of_a_new_term) {
 SECTION(2, "Heartbeats");
 
 TEST(every_server_follows_a_new_leader_from_its_first_heartbeat) {
-  for_each_past([](Server server) {
+  for_each_past([](Server& server) {
     tick(server, 140);
     deliver(server, 3, server.current_term + 1, AppendEntries{});
     expect("its leader after S3's heartbeat of the next term", server.leader, 3);
@@ -188,7 +188,7 @@ inline Messages every_message(Term term) {
 }
 
 TEST(every_server_adopts_a_higher_term) {
-  for_each_past([](Server server) {
+  for_each_past([](Server& server) {
     for (const Message& message : every_message(server.current_term + 2)) {
       if (asks_for_votes({message})) continue;  // later chapters ignore some of these
       Server copy = server;
@@ -200,7 +200,7 @@ TEST(every_server_adopts_a_higher_term) {
 }
 
 TEST(a_message_with_a_lower_term_neither_starts_nor_delays_an_election) {
-  for_each_past([](Server server) {
+  for_each_past([](Server& server) {
     for (const Message& message : every_message(server.current_term - 1)) {
       const std::string input = type_of(message.body) + " with a lower term";
       Server copy = server;
@@ -216,6 +216,17 @@ TEST(a_message_with_a_lower_term_neither_starts_nor_delays_an_election) {
 
 #if CHAPTER >= 4
 SECTION(4, "The election restriction");
+
+TEST(every_candidate_gets_the_vote_of_a_server_with_the_same_log) {
+  for_each_past([](Server& server) {
+    Server voter = server;
+    tick(voter, 150);
+    server.start_election();
+    const auto request = sent_to<RequestVote>(2, server.outbox);
+    expect("whether its RequestVote satisfies a voter with the same log",
+           grants(voter, 3, voter.current_term + 1, request), true);
+  });
+}
 
 TEST(an_outdated_candidate_that_keeps_raising_the_term_does_not_delay_an_election) {
   Server server = server_with({1, 2, 2});
@@ -233,7 +244,7 @@ TEST(an_outdated_candidate_that_keeps_raising_the_term_does_not_delay_an_electio
 SECTION(10, "Answering and counting");
 
 TEST(every_server_without_a_leader_grants_every_up_to_date_pre_vote) {
-  for_each_past([](Server server) {
+  for_each_past([](Server& server) {
     if (server.role == Role::follower) tick(server, 150);
     for (const ServerId id : {3U, 4U, 5U}) {
       const Term term = server.current_term + (id == 5 ? 2 : 0);

@@ -18,13 +18,6 @@ inline std::string names_of(const Ids& ids) {
   return text;
 }
 
-// Raft needs messages to be fast compared with the timeouts, and with their random part.
-inline unsigned message_delay(const Settings& settings) {
-  const unsigned spread = settings.election_timeout_max - settings.election_timeout_min;
-  const unsigned slack = settings.election_timeout_min - settings.heartbeat_interval;
-  return std::max(1U, std::min(std::min(spread, slack) / 10, settings.heartbeat_interval));
-}
-
 struct FaultyCluster {
   static constexpr ServerId max_id = 5;
 
@@ -45,7 +38,8 @@ struct FaultyCluster {
   Messages in_flight;
   Messages lost;              // a sample, which a test may deliver late
   Term transferred_term = 0;  // the last term whose leader has sent TimeoutNow
-  unsigned ticks_per_round = message_delay(settings);
+  unsigned ticks_per_round =
+      std::min<unsigned>(settings.election_timeout_min / 15, settings.heartbeat_interval);
   std::size_t now = 0;  // in ticks
   std::string story;
 
@@ -111,7 +105,10 @@ struct FaultyCluster {
   }
 #endif
 
-  // ---- Time
+  // ---- Time, in ticks
+
+  std::size_t rounds(std::size_t count) const { return count * ticks_per_round; }
+  std::size_t timeouts(std::size_t count) const { return count * settings.election_timeout_max; }
 
   void run(std::size_t ticks) {
     for (const std::size_t end = now + ticks; now < end;) run_round();
@@ -168,7 +165,9 @@ struct FaultyCluster {
       back.vote = reply->vote_granted ? "grants its pre-vote" : "denies its pre-vote";
       if (raises_term) back.vote = "replies with a higher term";
     }
-    if (std::holds_alternative<TimeoutNow>(message.body)) transferred_term = message.term;
+    if (std::holds_alternative<TimeoutNow>(message.body)) {
+      transferred_term = std::max(transferred_term, message.term);
+    }
 #endif
   }
 };

@@ -364,6 +364,28 @@ TEST(a_server_votes_for_and_follows_a_server_outside_its_configuration) {
   expect("S1's leader after a heartbeat from S3", server.leader, 3);
 }
 
+// Even a server whose removal is committed may have been added again.
+TEST(a_vote_does_not_depend_on_the_voters_configuration) {
+  for (const Entry& entry :
+       {configuration_entry({1, 2}), configuration_entry({2, 3}), configuration_entry({1, 2, 3, 4}),
+        configuration_entry({2, 4}, {1, 2, 3})}) {
+    for (const Index commit : {0U, 1U}) {
+      situation = "S1's last entry changes the voters from { 1 2 3 } to " +
+                  Value(entry.configuration->voters).text + ", and S3 has a longer log";
+      Server server = new_server();
+      receive_entry(server, entry, commit);
+      tick(server, 150);
+#if CHAPTER >= 10
+      const RequestPreVote request{.poll = 7, .last_log_index = 3, .last_log_term = 1};
+      expect("whether S1 grants S3 a pre-vote",
+             sent_to<RequestPreVoteReply>(3, deliver(server, 3, 1, request)).vote_granted, true);
+#endif
+      expect("whether S1 votes for S3",
+             grants(server, 3, 5, {.last_log_index = 3, .last_log_term = 1}), true);
+    }
+  }
+}
+
 SECTION(5, "Joint consensus");
 
 TEST(a_joint_configuration_needs_both_majorities) {

@@ -34,7 +34,7 @@ struct Recovery {
 
   // Returns the leader.
   Server& check() {
-    if (!recovers_within(3 * std::size_t{cluster.settings.election_timeout_max})) {
+    if (!recovers_within(cluster.timeouts(3))) {
       const std::size_t timeout = longest_timeout(cluster.settings);
       for (std::size_t count = 1; !recovers_within(timeout); ++count) {
         if (count == max_timeouts) report();
@@ -46,7 +46,7 @@ struct Recovery {
 
   bool recovers_within(std::size_t ticks) {
     for (const std::size_t end = cluster.now + ticks; cluster.now < end;) {
-      cluster.run(3 * std::size_t{cluster.ticks_per_round});
+      cluster.run(cluster.rounds(3));
       if (obstacle().text == nullptr && lasts()) return true;
       propose();
     }
@@ -57,7 +57,7 @@ struct Recovery {
   // Both are effects of the faults, and both show by the end of the next heartbeat.
   bool lasts() {
     const Term term = cluster.find(Role::leader)->current_term;
-    cluster.run(cluster.settings.heartbeat_interval + 3 * cluster.ticks_per_round);
+    cluster.run(cluster.settings.heartbeat_interval + cluster.rounds(3));
     return obstacle().text == nullptr && cluster.find(Role::leader)->current_term == term;
   }
 

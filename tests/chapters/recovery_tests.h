@@ -13,9 +13,20 @@ SECTION(CHAPTER, "");
 #define RECOVERY_RUNS 60
 #endif
 
+// The reader's defaults, with the margins that the bounds assume. With a narrow range of timeouts,
+// even a correct cluster can fail thousands of elections in a row.
+inline Settings defaults_with_margins() {
+  Settings settings;
+  const unsigned min = std::max<unsigned>(settings.election_timeout_min, 15);
+  settings.election_timeout_min = min;
+  settings.election_timeout_max = std::max<unsigned>(settings.election_timeout_max, 2 * min);
+  settings.heartbeat_interval = std::min<unsigned>(settings.heartbeat_interval, min / 3);
+  return settings;
+}
+
 // Only a few runs use the reader's defaults, because long timeouts take long to simulate.
 inline Settings settings_for(unsigned seed) {
-  if (seed % 20 == 1) return {};
+  if (seed % 20 == 1) return defaults_with_margins();
   Settings settings = test_settings();
 #if CHAPTER >= 4
   if (seed % 3 == 0) settings.max_entries_per_message = 2;
@@ -69,14 +80,18 @@ RANDOM_TEST(a_majority_elects_and_keeps_a_leader_after_faults) {
 }
 
 #if CHAPTER >= 5
-// A removed server may depose the leader with its higher term, so this can take several attempts.
+// The servers start empty, because a removed one would depose the leader with its higher term.
 inline void expect_that_every_server_can_be_added(FaultyCluster& cluster) {
   Server* leader = &expect_recovery(cluster, cluster.all);
-  cluster.note("the operator adds the other servers");
+  cluster.in_flight.clear();
+  for (auto& [id, server] : cluster.servers) {
+    if (!Membership(cluster, *leader).includes(id)) server = Server(id, {}, id, cluster.settings);
+  }
+  cluster.note("the operator adds the other servers, with empty logs");
   for (int attempts = 0; Membership(cluster, *leader).voters != cluster.all; ++attempts) {
-    if (attempts == 30) {
+    if (attempts == 5) {
       section_to_reread = Section{5, "Catching up a new server"};
-      fail("the voters after 30 attempts", cluster.all, Membership(cluster, *leader).voters);
+      fail("the voters after 5 attempts", cluster.all, Membership(cluster, *leader).voters);
     }
     leader->change_voters(cluster.all);
     leader = &Recovery{cluster}.check();

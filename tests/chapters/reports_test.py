@@ -106,6 +106,13 @@ class Reports(unittest.TestCase):
         file.write_bytes(file.read_bytes().replace(b"minstd_rand", b"mt19937"))
         self.assertRegex(self.finish(self.start(2), 0), r"Note: main.cpp .*\n.*calls of run")
 
+    def test_a_cluster_without_a_leader(self):
+        self.write(5, "raft.h", "votes.insert(voter);",
+                   "if (configuration().includes(id)) votes.insert(voter);")
+        self.expect_report(5, r"tick \d+: S\d is changing the voters to ",
+                           r"no leader, although S\d could win;.* S\d grants its vote",
+                           'Reread: +"Removing the leader" in .*/05-membership/')
+
     def test_a_missing_typed_file(self):
         self.expect_report(2, "raft.h is missing", 'Reread: +"Messages" in .*/02-election/')
 

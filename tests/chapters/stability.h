@@ -24,7 +24,10 @@ struct Stability {
       if (message.term < term && voters.contains(message.to)) cluster.in_flight.push_back(message);
     }
     cluster.note("delayed messages from earlier terms arrive");
-    watch(1, Section{2, "Stale terms"});
+    const Section section = Section{2, "Stale terms"};
+    cluster.run_round();
+    if (leader.role != Role::leader && !has_transferred()) report(leader, section);
+    watch(1, section);
   }
 
 #if CHAPTER >= 10
@@ -49,9 +52,20 @@ struct Stability {
       cluster.note(name_of(id) + " restarts");
       watch(1, Section{10, "Pre-vote"});
     }
+    run_until_it_sends(id);  // otherwise a heartbeat would usually arrive before its next poll
     cluster.heal();
     cluster.note(name_of(id) + " rejoins");
-    watch(1, Section{10, "Pre-vote"});
+    watch(1, Section{10, "Leader stickiness"});
+  }
+
+  void run_until_it_sends(ServerId id) {
+    const std::size_t end = cluster.now + cluster.timeouts(1);
+    while (cluster.now < end) {
+      cluster.run_round();
+      for (const Message& message : cluster.in_flight) {
+        if (message.from == id) return;
+      }
+    }
   }
 #endif
 
@@ -59,7 +73,7 @@ struct Stability {
   bool has_transferred() const { return cluster.transferred_term >= term; }
 
   void watch(std::size_t timeouts, Section section, [[maybe_unused]] bool is_busy = false) {
-    const std::size_t end = cluster.now + timeouts * cluster.settings.election_timeout_max;
+    const std::size_t end = cluster.now + cluster.timeouts(timeouts);
     while (cluster.now < end) {
 #if CHAPTER >= 4
       if (is_busy && cluster.one_in(4)) leader.propose("x=1");
