@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -15,15 +16,31 @@ namespace {
 // The fuzzer allows as many election timeouts for a recovery.
 constexpr unsigned recovery_timeouts = 20;
 
-// The setup, and then each action with a `try`, because it may be impossible for another program.
-std::vector<std::string> tolerant_actions(std::vector<std::string> lines, const Scenario& parsed) {
-  lines.resize(parsed.statements.front().line - 1);
+// Drops the expectations, and adds `try` to each action, which another program may find impossible.
+DrawnRun with_tolerant_actions(const DrawnRun& run, const Scenario& parsed) {
+  DrawnRun result{.seed = run.seed, .lines = run.lines};
+  result.lines.resize(parsed.statements.front().line - 1);
   for (const Statement& statement : parsed.statements) {
     if (std::holds_alternative<action::Expect>(statement.action)) continue;
     if (std::holds_alternative<action::Note>(statement.action)) continue;
-    lines.push_back((statement.tolerant ? "" : "try ") + statement.text);
+    result.lines.push_back((statement.tolerant ? "" : "try ") + statement.text);
+    if (statement.line <= run.demands_from) result.demands_from = result.lines.size();
   }
-  return lines;
+  return result;
+}
+
+// An isolated server crashes first, because its return could end the stall with an election.
+DrawnRun with_repairs(DrawnRun run) {
+  constexpr std::string_view isolate = "try isolate ";
+  std::vector<std::string> crashes;
+  for (const std::string& line : run.lines) {
+    if (line == "try heal") crashes.clear();
+    if (line.starts_with(isolate)) crashes.push_back("try crash " + line.substr(isolate.size()));
+  }
+  run.lines.insert(run.lines.end(), crashes.begin(), crashes.end());
+  run.demands_from = run.lines.size();
+  run.lines.insert(run.lines.end(), {"heal", "release", "network loss 0%"});
+  return run;
 }
 
 std::optional<Failure> failure_of_node_alone(const std::vector<std::string>& lines,
@@ -47,20 +64,18 @@ std::optional<DrawnRun> restate_failure(const DrawnRun& run, const NodeType& nod
   const auto original = parse_scenario(text_of(run.lines), "");
   if (!original || original->statements.empty()) return std::nullopt;
   const auto limit = recovery_timeouts * original->setup.timing.election_timeout_max;
-  // With these repairs, shrinking cannot leave a fault that causes a stall by itself. But some
-  // mistakes, as in pre-vote, show only while a link is cut.
-  const std::vector<std::string> repairs = {"heal", "release", "network loss 0%"};
   std::vector<std::string> goals;
   for (const char* goal : {"run until leader", "agree done=yes on 1", "agree done=yes"}) {
     goals.push_back(fmt::format("{} within {}ms", goal, limit));
   }
   // This expectation already holds for every correct program.
   if (run.lines.back() == "expect linearizable") goals = {run.lines.back()};
-  for (const bool repaired : {true, false}) {
+  // Shrinking keeps the lines from `demands_from` on, so that no leftover fault can cause the
+  // stall: our repairs, or else the fuzzer's whole last round, which begins with its own.
+  const DrawnRun tolerant = with_tolerant_actions(run, *original);
+  for (const DrawnRun& start : {with_repairs(tolerant), tolerant}) {
     for (const std::string& goal : goals) {
-      DrawnRun restated{.seed = run.seed, .lines = tolerant_actions(run.lines, *original)};
-      restated.demands_from = restated.lines.size();
-      if (repaired) restated.lines.insert(restated.lines.end(), repairs.begin(), repairs.end());
+      DrawnRun restated = start;
       restated.lines.push_back(goal);
       restated.failure = failure_of_node_alone(restated.lines, node, reference);
       if (restated.failure) return restated;

@@ -76,6 +76,7 @@ class Difference(MineTest):
         scenario = (self.home / "campaign-3.raft").read_text(encoding="utf-8")
         (kept, before), = re.findall(r"Shrunk to (\d+) of its (\d+)", scenario)
         self.assertLess(int(kept), int(before) / 2)
+        self.assertRegex(scenario, r"\nheal\nrelease\nnetwork loss 0%\nagree .*\n$")
         self.learn("run", "campaign-3.raft", "--quiet")
         self.assert_offers_replay(report, place)
         self.assertEqual(self.diagnosis("campaign-3.html")["failure"]["kind"], "stall")
