@@ -160,6 +160,12 @@ RunComparison compare_runs(const Trace& yours, const Trace& books, bool crashed,
   } else {
     add_changed_lines(difference, yours, books, position, source);
   }
+  if (run.events[position].empty()) {
+    difference.note += difference.note.empty() ? "" : " ";
+    difference.note +=
+        "The step has no event, so a replay stops just before it. To see its code, run with --why "
+        "difference.";
+  }
   return {same_inputs, std::move(difference)};
 }
 
