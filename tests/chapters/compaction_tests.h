@@ -299,6 +299,13 @@ TEST(a_follower_handles_a_snapshot_at_every_index) {
   }
 }
 
+TEST(a_follower_installs_a_snapshot_from_a_leader_that_it_does_not_know) {
+  situation = "S1 has the voters { 1 3 4 }, because it missed the entry that added the leader S2";
+  Server server = new_server({1, 3, 4});
+  reply_to(server, 2, snapshot_at(5, 2));
+  expect("S1's last index after a snapshot at index 5", server.last_index(), 5);
+}
+
 TEST(a_snapshot_counts_as_a_heartbeat) {
   Server server = compacted_follower();
   expect("whether a follower times out while it receives snapshots",
