@@ -4,15 +4,20 @@ That is the whole figure on paper, in the e-book and without scripts. On the web
 code/figure/guide.js copies the current step's frame to a viewer, which stays in view.
 """
 
+from __future__ import annotations
+
 import re
 from collections.abc import Sequence
 from html import escape
+from typing import TYPE_CHECKING
 
 from docutils import nodes
-from sphinx.application import Sphinx
 from sphinx.util import logging
 
 from pictures.frames import Step
+
+if TYPE_CHECKING:  # the tests use this module without Sphinx
+    from sphinx.application import Sphinx
 
 
 def viewer(steps: Sequence[Step]) -> str:
