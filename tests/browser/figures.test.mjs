@@ -163,9 +163,10 @@ inBook('who wants nothing to move goes from event to event', election, still, as
 // ---- driven by the text and by an address
 
 inBook('words in the text show their moment', election, still, async (page) => {
-  const word = page.locator('a.moment').first();
+  const word = page.locator('a.moment', { hasText: 'S1 wins' }).first();
   const figure = await figureIn(page, await word.getAttribute('href'));
   const before = await told(figure);
+  assert.match(before, /^\s*1\.0 ms|S1 starts an election/);
   await word.focus();
   await page.waitForFunction(
     ([e, before]) => e.textContent !== before,

@@ -64,8 +64,9 @@ class Checker(unittest.TestCase):
                  "Sessions::apply is not as this listing shows"),
                 ("04-safety", "+      if (log[n].term != ", "+      if (log[n].term == ",
                  "do not add up to the program: raft.h: Server::advance_commit_index"),
-                ("14-testing", "// ... add after Link:", "// ...", "where Simulator goes")]:
+                ("14-testing", "// ... add after Simulator:", "// ...", "where replay goes")]:
             text = (ROOT / "chapters" / chapter / "chapter.md").read_text(encoding="utf-8")
+            self.assertTrue(old in text, f"{chapter} no longer contains {old!r}")
             with self.subTest(chapter), self.assertRaisesRegex(PageError, message):
                 self.check(text.replace(old, new), chapter, only=[])
 
