@@ -119,6 +119,8 @@ visitor('typing in the scenario loses no key', { tools: true }, async (page) => 
 
 visitor('a server has its menu while a script plays, and the run goes on', {}, async (page) => {
   await page.selectOption('.setting-begin select', { label: 'A booking survives a crash' });
+  // An earlier crash would also drop the script's `timeout S1`, and any server could win.
+  await page.waitForSelector('.server:is(.candidate, .leader) .disc[data-name=S1]');
   await choose(page, 'S3', 'Crash');
   assert.doesNotMatch(await scenario(page), /crash S1/);
   assert.equal(await leader(page), 'S1');
