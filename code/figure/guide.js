@@ -1,5 +1,5 @@
 /**
- * A guided run (docs/authoring.md): numbered steps, and a figure that stays in view and shows the
+ * A guided run (docs/figures.md): numbered steps, and a figure that stays in view and shows the
  * step that is being read. It shows that step's frame or, once the reader has opened the player,
  * its moment. On a slide, nothing scrolls, and the slide handles the keys.
  */

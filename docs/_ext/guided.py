@@ -1,4 +1,4 @@
-"""Puts each frame of a guided run (docs/authoring.md) into its step.
+"""Puts each frame of a guided run (docs/figures.md) into its step.
 
 That is the whole figure on paper, in the e-book and without scripts. On the web,
 code/figure/guide.js copies the current step's frame to a viewer, which stays in view.
