@@ -194,6 +194,19 @@ TEST(every_kind_of_reply_counts_toward_the_quorum_check) {
   }
 }
 
+TEST(a_follower_that_needs_a_snapshot_counts_toward_the_quorum_check) {
+  Server server = new_leader();
+  acknowledge(server, 3, 1);
+  server.next_to_apply();
+  server.compact("state");
+  situation = "S3 is down, and S2 has an empty log and rejects a request every 100 ticks";
+  for (unsigned ticks = 0; ticks <= 2 * max_period; ticks += 100) {
+    deliver(server, 2, 1, rejection_with_log_of(0));
+    tick(server, 100);
+  }
+  expect("the role of S1, which has compacted its log", role_of(server), "leader");
+}
+
 TEST(the_quorum_check_needs_the_same_majorities_as_a_commit) {
   const Ids old_voters = {1, 2, 3};
   for (const Ids& voters : {Ids{1, 2}, Ids{2, 3}, Ids{1, 4, 5}, Ids{3, 4, 5}}) {
@@ -278,6 +291,13 @@ TEST(only_an_election_for_a_transfer_overrides_a_working_leader) {
   reply_to(server, 3, append_after(1, 1));
   expect("RequestVote::transfer after a TimeoutNow",
          sent_to<RequestVote>(2, deliver(server, 2, 3, TimeoutNow{})).transfer, true);
+}
+
+TEST(a_follower_with_a_working_leader_votes_for_the_target_of_a_transfer) {
+  Server server = new_server({1, 2, 3, 4, 5});
+  reply_to(server, 1, append_after(0, 0));
+  situation = "a RequestVote with `transfer` set follows the leader's heartbeat";
+  expect("whether the follower grants its vote", grants(server, 3, 2, {.transfer = true}), true);
 }
 
 TEST(a_transfer_to_a_dead_server_is_abandoned) {
