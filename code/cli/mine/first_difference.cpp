@@ -120,7 +120,7 @@ void add_changed_lines(FirstDifference& difference, const Trace& yours, const Tr
 
   difference.note =
       is_only_suspect
-          ? "No other recorded line differs, so start here, though a difference may be harmless."
+          ? "No other recorded code differs, so start here, though a difference may be harmless."
           : "This difference may be harmless.";
   if (lines.size() > max_named_lines) {
     difference.note += " Too many of this step's lines differ from the book's to name one.";
