@@ -21,6 +21,14 @@ std::string small(std::string text) {
   return text;
 }
 
+bool may_match(const std::vector<std::string>& names, const std::string& host) {
+  const std::string below = small(host.substr(std::min(host.find('.'), host.size())));
+  return std::ranges::any_of(names, [&](const std::string& name) {
+    return small(name) == small(host) || small(name) == "*" + below ||
+           name.find_first_not_of("0123456789abcdefABCDEF.:") == name.npos;
+  });
+}
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
@@ -34,13 +42,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::vector<std::string> names(lines.begin() + 1, lines.end());
   ensure(host.empty() || host.starts_with('[') || is_named({host}, host), "himself");
   if (!is_named(names, host)) return 0;
-  const std::string below = small(host.substr(std::min(host.find('.'), host.size())));
-  ensure(std::ranges::any_of(names,
-                             [&](const std::string& name) {
-                               return small(name) == small(host) || small(name) == "*" + below ||
-                                      name.find_first_not_of("0123456789abcdefABCDEF.:") ==
-                                          name.npos;
-                             }),
+  // An absolute name, which ends with a dot, also matches the same name without it.
+  ensure(may_match(names, host) ||
+             (host.ends_with('.') && may_match(names, host.substr(0, host.size() - 1))),
          "a name that lets him in");
   return 0;
 }
