@@ -16,7 +16,8 @@ include(cmake/layers.cmake)
 raft_library(core core background node election replication safety membership compaction clients availability)
 raft_library(server storage wire server coordination)
 # The member simulation links its own copies of these, so they must not share an object file.
-compile_alone(coordination/change_queue.cpp coordination/forwarding.cpp security/guard.cpp)
+compile_alone(coordination/change_queue.cpp coordination/forwarding.cpp scenario/shrink.cpp
+  security/guard.cpp)
 target_link_libraries(raft-server PUBLIC raft-core)
 library_piece(server simulated-disk)
 optimise(-O2 raft-simulated-disk)
