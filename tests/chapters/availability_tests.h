@@ -297,7 +297,8 @@ TEST(a_follower_with_a_working_leader_votes_for_the_target_of_a_transfer) {
   Server server = new_server({1, 2, 3, 4, 5});
   reply_to(server, 1, append_after(0, 0));
   situation = "a RequestVote with `transfer` set follows the leader's heartbeat";
-  expect("whether the follower grants its vote", grants(server, 3, 2, {.transfer = true}), true);
+  const RequestVote request{.last_log_index = 0, .last_log_term = 0, .transfer = true};
+  expect("whether the follower grants its vote", grants(server, 3, 2, request), true);
 }
 
 TEST(a_transfer_to_a_dead_server_is_abandoned) {
