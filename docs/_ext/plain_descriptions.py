@@ -1,7 +1,7 @@
 """Reads the descriptions that the reference shows in place of the plain program's comments.
 
-Readers type the sources in, so the descriptions for raft.h are beside it, in raft.dox. They use
-Doxygen's structural commands, with a blank line between entries:
+Readers type the sources in, so the descriptions for raft.h are in docs/reference/plain/raft.dox.
+They use Doxygen's structural commands, with a blank line between entries:
 
     /// @fn Server::tick
     /// Advances the timers by one tick.
@@ -22,6 +22,7 @@ from pathlib import Path
 
 from plain_declarations import TYPE, Declaration, SourceFile
 
+FOLDER = Path(__file__).resolve().parents[1] / "reference" / "plain"
 ENTRY = re.compile(r"/// @(\w+) (.+)((?:\n/// [^@\n].*)+)((?:\n/// @see \S+)*)")
 COMMANDS = {"using": "typedef", "enum class": "enum"}
 
@@ -57,9 +58,14 @@ def matching(file: SourceFile, command: str, target: str) -> list[Declaration]:
             and parenthesis + parameters in " ".join(file.code[each.start:each.span.stop])]
 
 
+def path_for(source: Path) -> Path:
+    """The file with the descriptions for a source file. It may not exist."""
+    return FOLDER / f"{source.stem}.dox"
+
+
 def read(source: Path, file: SourceFile) -> Descriptions:
     """Raises ValueError for an entry that is malformed, orphaned, ambiguous or repeated."""
-    path = source.with_suffix(".dox")
+    path = path_for(source)
     text = path.read_text(encoding="utf-8") if path.exists() else ""
     found = Descriptions()
     group = None

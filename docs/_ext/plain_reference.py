@@ -113,7 +113,7 @@ class PlainReference(SphinxDirective):
             raise self.error(f"the final program has no {name}; use one of: {', '.join(program())}")
         file = program()[name]
         source = plain_source.reference_files()[name]
-        for path in (plain_source.resolved(source), source.with_suffix(".dox")):
+        for path in (plain_source.resolved(source), plain_descriptions.path_for(source)):
             if path.exists():
                 self.env.note_dependency(str(path))
         # Each .cpp file has a main(), so it needs a scope of its own.

@@ -14,6 +14,7 @@ import curve_table
 import exercises
 import headers
 import one_page
+import plain_descriptions
 import plain_source
 import public_header
 import reactions
@@ -280,7 +281,7 @@ class BlockText:
     def plain_reference(self, block: Block) -> str:
         if not (source := plain_source.reference_files().get(block.argument)):
             raise ValueError(f"there is no {block.argument} in code/plain/final or testing")
-        files = [plain_source.resolved(source), source.with_suffix(".dox")]
+        files = [plain_source.resolved(source), plain_descriptions.path_for(source)]
         return f"Read {' with '.join(self.file_link(file) for file in files if file.exists())}."
 
     # ---- Rules

@@ -8,6 +8,7 @@ import tempfile
 import unittest
 from collections import Counter
 from pathlib import Path
+from unittest import mock
 from xml.etree import ElementTree
 
 from sphinx.application import Sphinx
@@ -133,13 +134,14 @@ class Descriptions(unittest.TestCase):
     def read(self, text):
         with tempfile.TemporaryDirectory() as folder:
             Path(folder, "a.dox").write_text(text, encoding="utf-8")
-            return plain_descriptions.read(Path(folder, "a.h"), self.FILE)
+            with mock.patch.object(plain_descriptions, "FOLDER", Path(folder)):
+                return plain_descriptions.read(Path("a.h"), self.FILE)
 
     def test_every_declaration_has_a_sentence(self):
         for name, file in PROGRAM.items():
             added = plain_descriptions.read(SOURCES[name], file)
             self.assertEqual(plain_doxygen.undescribed(file, added), [],
-                             f"describe these in {SOURCES[name].with_suffix('.dox')}")
+                             f"describe these in {plain_descriptions.path_for(SOURCES[name])}")
 
     def test_a_function_with_a_rule_names_the_section_that_explains_it(self):
         for name, file in PROGRAM.items():
@@ -160,8 +162,15 @@ class Descriptions(unittest.TestCase):
                          [each.name for each in file.by_name["PersistentState"][0].members])
 
     def test_every_file_of_descriptions_has_a_source(self):
-        known = {path.with_suffix(".dox") for path in SOURCES.values()}
-        self.assertEqual(set(plain_source.PLAIN.rglob("*.dox")) - known, set())
+        known = set(map(plain_descriptions.path_for, SOURCES.values()))
+        self.assertEqual(set(plain_descriptions.FOLDER.glob("*.dox")) - known, set())
+
+    def test_the_finished_programs_readme_links_to_each_real_file(self):
+        folder = plain_source.PLAIN / "final"
+        links = re.findall(r"\[`(.+?)`\]\((.+?)\)", read_page(folder / "README.md"))
+        self.assertEqual({name: (folder / address).resolve() for name, address in links},
+                         {path.name: plain_source.resolved(path)
+                          for path in plain_source.files("final").values()})
 
     def test_a_description_replaces_the_comment_of_its_overload(self):
         added = self.read("/// @fn f(int a)\n/// Does\n/// it.\n")
