@@ -6,6 +6,7 @@ import re
 import tomllib
 from collections.abc import Iterable
 from pathlib import Path
+from textwrap import dedent
 
 import battery
 import clauses
@@ -72,6 +73,13 @@ def folded(title: str, text: str) -> str:
 
 def folded_hints(hints: list[str]) -> list[str]:
     return [folded(f"Hint {number}", hint) for number, hint in enumerate(hints, 1)]
+
+
+def position_of(text: str, lines: list[str]) -> int:
+    for position, line in enumerate(lines):
+        if text in line:
+            return position
+    raise ValueError(f"no line contains '{text}'; quote a part of the file as it is now")
 
 
 def title_of(page: Path) -> str:
@@ -222,9 +230,16 @@ class BlockText:
 
     def literalinclude(self, block: Block) -> str:
         lines = locate(self.page, block.argument).read_text(encoding="utf-8").splitlines()
+        if "start-at" in block.options:
+            lines = lines[position_of(block.options["start-at"], lines):]
+        if "end-at" in block.options:
+            lines = lines[:position_of(block.options["end-at"], lines) + 1]
+        if "end-before" in block.options:
+            lines = lines[:position_of(block.options["end-before"], lines)]
         first, _, last = block.options.get("lines", "1-").partition("-")
+        code = "\n".join(lines[int(first) - 1:int(last) if last else None])
         return fenced(block.options.get("language", "text"),
-                      lines[int(first) - 1:int(last) if last else None])
+                      [dedent(code).rstrip() if "dedent" in block.options else code])
 
     def command(self, block: Block) -> str:
         line, stored = block.command()

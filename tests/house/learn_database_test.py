@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""`./learn database` with real servers, and the same steps as the README and front page give them.
+"""`./learn database` with real servers, and the same steps as the book's front page gives them.
 
 The command runs in a copy of the repository whose default ports are free ones.
 """
@@ -177,11 +177,9 @@ class Database(unittest.TestCase):
                 self.assertRegex(errors, r"\A[^\n]*choose a chapter from 6 to 10[^\n]*\n\Z")
         self.assertIn("unexpected argument '7'", self.finish(self.start("6", "7"), 2)[1])
 
-    def test_the_steps_in_the_readme_and_on_the_front_page(self):
-        steps, on_front_page = (
-            re.search(r"(?s)\ng\+\+ .*?\n5\. .*?\n", (ROOT / page).read_text(encoding="utf-8"))[0]
-            for page in ("README.md", "docs/index.md"))
-        self.assertEqual(steps, on_front_page)
+    def test_the_steps_on_the_front_page(self):
+        page = (ROOT / "docs/index.md").read_text(encoding="utf-8")
+        steps = re.search(r"(?s)\ng\+\+ .*?\n5\. .*?\n", page)[0]
         for server in range(9):
             self.environment[f"RAFT_S{server + 1}"] = f"127.0.0.1:{self.port + server % 3}"
         where = {"cwd": self.root, "env": self.environment, "encoding": "utf-8"}

@@ -119,6 +119,20 @@ class Refresh(unittest.TestCase):
         self.assertIn("![S1 (leader): no entries. S2 (follower): no entries. S2: voter.]",
                       self.page.read_text(encoding="utf-8"))
 
+    def test_a_part_of_a_file_is_quoted_by_its_text(self):
+        page, source = self.root / "README.md", self.root / "a.cpp"
+        source.write_text("{\n  last();\n  first();\n    middle();\n\n  last();\n}\n",
+                          encoding="utf-8")
+        block = ("<!-- literalinclude /a.cpp\n:start-at: first\n:{}: last\n:dedent:\n-->\n"
+                 "{}<!-- end -->\n")
+        for option, ending in (("end-before", ""), ("end-at", "\nlast();\n")):
+            page.write_text(block.format(option, ""), encoding="utf-8")
+            self.refresh(page)
+            self.assertEqual(page.read_text(encoding="utf-8"),
+                             block.format(option, f"```text\nfirst();\n  middle();\n{ending}```\n"))
+        self.edit(source, "first", "renamed")
+        self.assertIn("README.md:1: no line contains 'first'", self.refresh(page, status=1))
+
     def test_a_toctree_lists_its_pages_unless_it_is_hidden(self):
         contents = self.root / "docs/contents.md"
         toctree = "<!-- toctree\n{}\n/chapters/*/chapter\nAgain <contents>\n-->\n{}<!-- end -->\n"

@@ -112,6 +112,21 @@ class RepositoryPages(unittest.TestCase):
         listed = [file for file, _ in links(CONTENTS) if file in [*CHAPTERS, CONCLUSION]]
         self.assertEqual(listed[-len(CHAPTERS) - 1:], [*CHAPTERS, CONCLUSION])
 
+    def test_the_sizes_in_the_readme_are_within_a_fifth_of_the_tracked_text(self):
+        text = (ROOT / "README.md").read_text(encoding="utf-8")
+        sizes = [*re.findall(r"(?m)^\| \[`(.+?/)`\]\S+ \| ([\d,]+) \|", text),
+                 *re.findall(r"\]\((\S+)\) \((\d+) lines\)", text)]
+        self.assertLessEqual({"code/", "code/plain/safety/raft.h"}, dict(sizes).keys())
+        counted = subprocess.run(["git", "grep", "-I", "--count", ""], cwd=ROOT, encoding="utf-8",
+                                 capture_output=True) if (ROOT / ".git").exists() else None
+        if not counted or counted.returncode:
+            self.skipTest("Git cannot list this folder's files")
+        counts = re.findall(r"(?m)^(.+):(\d+)$", counted.stdout)
+        for path, stated in sizes:
+            lines = sum(int(count) for file, count in counts if file.startswith(path))
+            self.assertAlmostEqual(int(stated.replace(",", "")), lines, delta=lines / 5,
+                                   msg=f"update the size of {path} in README.md")
+
     def test_the_contents_and_the_preface_give_the_same_route_through_real_sections(self):
         section = re.compile(r"(?s)## Raft in one evening\n(.*?)\n## ")
         route, in_preface = (section.search(page.read_text(encoding="utf-8"))[1]
