@@ -70,7 +70,8 @@ html_js_files = [(name, {"defer": "defer"})
                  for name in ("predictions.js", "edges.js", "listings.js", "playgrounds.js",
                               "terms.js", "present.js")]
 templates_path = ["_templates"]
-# The addresses of deleted pages redirect to their replacements.
+# The addresses of deleted pages redirect to their replacements. An anchor in the old address takes
+# the place of the one here.
 MOVED_PAGES = {
     "docs/how-we-know": "chapters/14-testing/chapter",
     "docs/member-simulation": "chapters/14-testing/chapter",
@@ -80,6 +81,9 @@ MOVED_PAGES = {
     "docs/claims": "docs/clauses",
     "docs/mutation": "docs/contributing",
     "docs/server-ids-and-corrupt-messages": "docs/parts",
+    "docs/operations/index": "docs/service#operations-manual",
+    "docs/operations/moving-members":
+        "docs/operations/replacing-a-member#moving-members-to-new-addresses",
 }
 html_context["moved_pages"] = MOVED_PAGES
 html_additional_pages = {"index": "to-the-book.html", **dict.fromkeys(MOVED_PAGES, "moved.html")}
