@@ -7,29 +7,46 @@ on:
   workflow_call: # weekly.yml
     inputs:
       groups:
-        description: The groups of test areas to run, as a JSON list, instead of the commit's own
+        description: The groups of test areas to run, as a JSON list, instead of the change's own
         type: string
         required: true
 
 permissions:
   contents: read
 
+# A push is tested only for its own changes, so a later push must not cancel it.
 concurrency:
-  group: ci-${{ github.workflow }}-${{ github.ref }} # a push must not cancel the weekly run
+  group: ci-${{ github.workflow }}-${{ github.event.pull_request.number || github.run_id }}
   cancel-in-progress: true
 
 jobs:
-  test:
+  select:
     # A branch of this repository has already been tested when it was pushed.
     if: >-
       github.event_name != 'pull_request' ||
       github.event.pull_request.head.repo.full_name != github.repository
     runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      groups: ${{ steps.change.outputs.groups }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          fetch-depth: 0 # to compare with the start of the change
+          persist-credentials: false
+      - id: change
+        run: .ci/groups
+        env:
+          RAFT_CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+
+  test:
+    needs: select
+    runs-on: ubuntu-24.04
     timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:
-        group: ${{ fromJSON(inputs.groups || '[""]') }}
+        group: ${{ fromJSON(inputs.groups || needs.select.outputs.groups) }}
     container:
       image: debian:bookworm # the oldest supported compiler; the area gcc14 checks the newer one
       env:
@@ -62,10 +79,9 @@ jobs:
           path: /cache
           key: cache-${{ github.sha }}-${{ matrix.group }}
           restore-keys: cache-
-      - run: .ci/run ${GROUP:+"$GROUP"}
+      - run: .ci/run "$GROUP"
         env:
           GROUP: ${{ matrix.group }}
-          RAFT_CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
       - if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:

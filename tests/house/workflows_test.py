@@ -55,9 +55,11 @@ class Workflows(unittest.TestCase):
         triggers = WORKFLOWS["weekly.yml"][True]  # YAML reads the key "on" as true
         self.assertCountEqual(triggers, ["schedule", "workflow_dispatch", "workflow_call"])
 
-    def test_a_push_runs_one_job_which_its_pull_request_does_not_repeat(self):
-        self.assertEqual(list(WORKFLOWS["ci.yml"]["jobs"]), ["test"])
-        self.assertIn("head.repo.full_name != github.repository", JOBS["ci.yml (test)"]["if"])
+    def test_a_push_runs_the_groups_that_it_needs_which_its_pull_request_does_not_repeat(self):
+        select, test = WORKFLOWS["ci.yml"]["jobs"].values()
+        self.assertEqual(select["steps"][-1]["run"], ".ci/groups")
+        self.assertIn("needs.select.outputs.groups", test["strategy"]["matrix"]["group"])
+        self.assertIn("head.repo.full_name != github.repository", select["if"])
 
     def test_the_containers_let_the_checkpoints_run_in_memory(self):
         option = "--tmpfs=/ram:exec"

@@ -2,7 +2,9 @@
 """`./learn test changed` with the real tables, in a small temporary clone."""
 
 import contextlib
+import json
 import os
+import re
 import shutil
 import subprocess
 import tempfile
@@ -37,6 +39,16 @@ def commit() -> None:
 
 def report(*arguments: str) -> str:
     return changes.report(TABLE, ROWS, arguments)
+
+
+def included_folders(*headers: str) -> set[str]:
+    """The folders of code/ that these headers include, directly or not."""
+    found, pending = set(), set(headers)
+    while pending:
+        found.add(header := pending.pop())
+        text = (ROOT / "code" / header).read_text(encoding="utf-8")
+        pending |= set(re.findall(r'^#include "(.*)"', text, re.MULTILINE)) - found
+    return {header.partition("/")[0] for header in found}
 
 
 @unittest.skipUnless(shutil.which("git"), "git is not installed")
@@ -92,16 +104,29 @@ class Clone(unittest.TestCase):
         areas = report().splitlines()[-1]
         write("chapters/02-election/chapter.md", "diagrams/02-election/split-vote.svg",
               "exercises/02-election/10-two-leaders/solution/raft.h.diff",
-              "code/plain/election/raft.dox", "tests/chapters/edits.toml",
+              "docs/reference/plain/raft.dox", "tests/chapters/edits.toml",
               "tests/house/plain_versions.txt")
         self.assertEqual(report().splitlines()[-1], areas)
 
-    def test_ci_chooses_a_group_that_the_change_needs_or_else_any(self) -> None:
-        write("tests/service/patroni_test.py")
+    def test_github_runs_every_group_that_the_change_needs_and_ci_run_one_of_them(self) -> None:
+        shutil.copytree(HERE, "tests/runner")
+        shutil.copytree(ROOT / ".ci", ".ci")
         commit()
-        self.assertEqual(rotation.group_of_change(TABLE, ROWS, ""), TABLE.areas["patroni"].rotation)
-        self.assertEqual(len(rotation.groups_for(TABLE, ROWS, ["README.md"])),
-                         rotation.last_group(TABLE))
+        write("tests/service/patroni_test.py", "tests/headers/new.cpp")
+        commit()
+        output = subprocess.check_output([".ci/groups"], encoding="utf-8", env={
+            "PATH": os.environ["PATH"], "RAFT_CI_BASE": "HEAD~"})
+        needed = [TABLE.areas[name].rotation for name in ("patroni", "headers")]
+        self.assertCountEqual(json.loads(output.removeprefix("groups=")), needed)
+        self.assertIn(rotation.group_of_change(TABLE, ROWS, "HEAD~"), needed)
+
+    def test_a_change_that_needs_no_group_gets_any_one(self) -> None:
+        write("README.md")
+        commit()
+        count = rotation.last_group(TABLE)
+        with mock.patch("rotation.current_commit", side_effect=[f"{n:x}" for n in range(count)]):
+            chosen = [rotation.groups_of_change(TABLE, ROWS, "") for _ in range(count)]
+        self.assertCountEqual(chosen, [[group + 1] for group in range(count)])
 
     def test_ci_takes_the_last_20_commits_if_it_has_nothing_to_compare_with(self) -> None:
         self.assertEqual(changes.files_for_ci(""), [])
@@ -153,6 +178,17 @@ class RealTable(unittest.TestCase):
                            ("exercises/own-raft/starter/raft.go", "go"),
                            ("docs/_refresh/refresh.py", "authoring")):
             self.assertIn(area, changes.areas_of(ROWS, file), file)
+
+    def test_the_protocol_and_storage_select_the_long_simulations(self) -> None:
+        """They are whatever the complete node, its server and its messages' encoding consist of."""
+        folders = included_folders("availability/available_node.h", "server/server.h",
+                                   "wire/datagram.h")
+        self.assertLessEqual({"election", "safety", "storage"}, folders)
+        for file in (file for folder in folders for file in ROOT.glob(f"code/{folder}/**/*")):
+            if file.suffix in (".h", ".cpp"):
+                areas = TABLE.select(changes.areas_of(ROWS, file.relative_to(ROOT).as_posix()))
+                self.assertLessEqual({"member", "killed", "server", "protocol-asan"},
+                                     {area.name for area in areas}, file)
 
     def test_some_file_selects_each_area_that_ci_runs(self) -> None:
         selected = TABLE.select(["lint", *(area for row in ROWS for area in row.areas)])

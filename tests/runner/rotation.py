@@ -12,16 +12,25 @@ def last_group(table: Table) -> int:
 
 
 def groups_for(table: Table, rows: Sequence[changes.Row], files: Sequence[str]) -> list[int]:
-    """The groups that these changed files need, or else all groups."""
+    """The groups that these changed files need."""
     needed = table.select([area for file in files for area in changes.areas_of(rows, file)])
-    return sorted({area.rotation for area in needed} - {0}) or [*range(1, last_group(table) + 1)]
+    return sorted({area.rotation for area in needed} - {0})
+
+
+def groups_of_change(table: Table, rows: Sequence[changes.Row], base: str) -> list[int]:
+    """Every group that the change needs. If it needs none, the commit chooses one of all."""
+    return (groups_for(table, rows, changes.files_for_ci(base))
+            or [choose(range(1, last_group(table) + 1), current_commit())])
 
 
 def group_of_change(table: Table, rows: Sequence[changes.Row], base: str) -> int:
+    commit = current_commit()
+    return choose(groups_of_change(table, rows, base), commit)
+
+
+def choose(groups: Sequence[int], commit: str) -> int:
     """Uses the hash, because a shallow clone cannot count the commits before it."""
-    commit = int(current_commit(), 16)
-    groups = groups_for(table, rows, changes.files_for_ci(base))
-    return groups[commit % len(groups)]
+    return groups[int(commit, 16) % len(groups)]
 
 
 def current_commit() -> str:

@@ -5,6 +5,7 @@
     run_tests.py changed [COMMIT]        print the changed files, then their areas as the last line
     run_tests.py changed-pages [COMMIT]  print the changed Markdown files that still exist
     run_tests.py ci-group [GROUP]        print the rotation's group: this one, or the change's
+    run_tests.py ci-groups               print all of the change's groups, as a JSON list
     run_tests.py ci-areas GROUP          print the areas that CI then runs after the default one
     run_tests.py ci-background GROUP     print the areas that CI runs at the same time as those
     run_tests.py needs AREA...           print what must be installed for these areas
@@ -17,6 +18,7 @@
 Exit status: 0 passed, 1 failed, 2 wrong usage.
 """
 
+import json
 import os
 import sys
 from collections.abc import Sequence
@@ -85,6 +87,7 @@ def report(steps: Sequence[Step], allow_skips: bool) -> bool:
 
 def main(arguments: Sequence[str]) -> bool:
     table = Table.load(TABLE)
+    base = os.environ.get("RAFT_CI_BASE", "")
     match arguments:
         case ["areas"]:
             print(table.listing())
@@ -95,8 +98,9 @@ def main(arguments: Sequence[str]) -> bool:
         case ["ci-group", number]:
             print(rotation.chosen_group(table, number))
         case ["ci-group"]:
-            base = os.environ.get("RAFT_CI_BASE", "")
             print(rotation.group_of_change(table, changes.load(CHANGES), base))
+        case ["ci-groups"]:
+            print(json.dumps(rotation.groups_of_change(table, changes.load(CHANGES), base)))
         case ["ci-areas", number]:
             print(*rotation.ci_areas(table, rotation.chosen_group(table, number)))
         case ["ci-background", number]:

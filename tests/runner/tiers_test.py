@@ -82,7 +82,7 @@ class RealTable(unittest.TestCase):
         return {area.name for area in self.table.select(["default", *names])}
 
     def test_the_groups_together_run_every_area(self) -> None:
-        groups = set(rotation.groups_for(self.table, [], []))
+        groups = set(range(1, rotation.last_group(self.table) + 1))
         self.assertEqual(groups, {area.rotation for area in self.table.areas.values()} - {0})
         run = {"pages"}.union(*map(self.in_group, groups))  # `default` contains it
         self.assertEqual([name for name, area in self.table.areas.items()
