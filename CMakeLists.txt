@@ -6,6 +6,7 @@ project(raft-book VERSION 0.8 LANGUAGES CXX DESCRIPTION "A book that runs: Raft,
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+include(code/cmake/glob.cmake)
 include(code/cmake/target_options.cmake)
 
 if(NOT PROJECT_IS_TOP_LEVEL)

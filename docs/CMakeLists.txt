@@ -7,7 +7,7 @@ if(NOT SPHINX OR NOT DOXYGEN)
 endif()
 
 set(BOOK ${CMAKE_BINARY_DIR}/book)
-file(GLOB HEADERS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/code/*/*.h)
+raft_glob(HEADERS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/code/*/*.h)
 add_custom_command(
   OUTPUT ${BOOK}/doxygen/xml/index.xml
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${BOOK}/doxygen
@@ -18,8 +18,8 @@ add_custom_command(
   COMMENT "Reading the headers' documentation"
   VERBATIM)
 
-file(GLOB PLAIN_INPUTS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/code/plain/*/*.h
-  ${PROJECT_SOURCE_DIR}/code/plain/*/*.cpp ${PROJECT_SOURCE_DIR}/code/plain/*/*.dox
+raft_glob(PLAIN_INPUTS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/code/plain/*/*.h
+  ${PROJECT_SOURCE_DIR}/code/plain/*/*.cpp reference/plain/*.dox
   _ext/plain_*.py ${PROJECT_SOURCE_DIR}/code/chapter_versions.txt)
 add_custom_command(
   OUTPUT ${BOOK}/plain/done

@@ -59,7 +59,7 @@ function(write_clangd_database)
       set(headers "")
       if(NOT listed_${folder})
         set(listed_${folder} ON)
-        file(GLOB headers RELATIVE ${PROJECT_SOURCE_DIR}
+        raft_glob(headers RELATIVE ${PROJECT_SOURCE_DIR}
           ${folder}/*.h ${folder}/starter/*.h ${folder}/solution/*.h)
       endif()
       foreach(file ${source} ${headers})

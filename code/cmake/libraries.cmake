@@ -9,7 +9,7 @@ endfunction()
 
 function(raft_library name) # raft_library(NAME FOLDER...): raft::NAME is made of these folders
   list(TRANSFORM ARGN APPEND /*.cpp OUTPUT_VARIABLE patterns)
-  file(GLOB sources CONFIGURE_DEPENDS ${patterns})
+  raft_glob(sources CONFIGURE_DEPENDS ${patterns})
   add_library(raft-${name} STATIC ${sources})
   add_library(raft::${name} ALIAS raft-${name})
   set_target_properties(raft-${name} PROPERTIES EXPORT_NAME ${name} RAFT_FOLDERS "${ARGN}")

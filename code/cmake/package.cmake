@@ -4,8 +4,6 @@ include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
 set(PACKAGE ${CMAKE_INSTALL_LIBDIR}/cmake/raft)
 
-# Beside other people's headers, names like "core/log.h" could be anybody's. So an installed header
-# names the others as their users do: "raft/core/log.h".
 set(components core server store simulation bugs tools)
 if(TARGET raft-net)
   list(APPEND components net)
@@ -16,14 +14,9 @@ foreach(name ${components})
     list(APPEND folders cluster tracing zoo) # these contain only forwarding headers
   endif()
   foreach(folder ${folders})
-    install(CODE "
-      file(GLOB headers RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
-        ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.h)
-      foreach(header \${headers})
-        file(READ ${CMAKE_CURRENT_SOURCE_DIR}/\${header} text)
-        string(REPLACE [[#include \"]] [[#include \"raft/]] text \"\${text}\")
-        file(WRITE ${PROJECT_BINARY_DIR}/package/include/raft/\${header} \"\${text}\")
-      endforeach()" COMPONENT library)
+    install(CODE "include([==[${CMAKE_CURRENT_LIST_DIR}/stage_headers.cmake]==])
+      raft_stage_headers(${folder} [==[${PROJECT_BINARY_DIR}/package/include/raft]==])"
+      COMPONENT library)
     install(DIRECTORY ${PROJECT_BINARY_DIR}/package/include/raft/${folder}
       DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/raft COMPONENT library)
   endforeach()

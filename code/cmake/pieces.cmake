@@ -12,7 +12,7 @@ endfunction()
 
 function(require_pieces) # require_pieces(FOLDER...)
   list(TRANSFORM ARGN APPEND /*.cpp OUTPUT_VARIABLE patterns)
-  file(GLOB unlisted CONFIGURE_DEPENDS ${patterns})
+  raft_glob(unlisted CONFIGURE_DEPENDS ${patterns})
   list(REMOVE_ITEM unlisted ${RAFT_PIECE_SOURCES})
   list(FILTER unlisted EXCLUDE REGEX "/[.][^/]*$") # an editor's lock file
   foreach(source ${unlisted})

@@ -9,6 +9,7 @@ try_configure() { # try_configure PRESET DIRECTORY
     is_reusable "$2" && ! installed_since "$stamp"; then
     return 0
   fi
+  require_supported_path
   outdated=$(outdated_tools)
   [[ -z $outdated ]] || replace_outdated_tools "$outdated"
   require_writable_build
@@ -16,6 +17,16 @@ try_configure() { # try_configure PRESET DIRECTORY
   mkdir -p "$2" && toolchain_id >"$2/toolchain.txt" || return 1
   try_phase "configuring ($1)" "configure-$1" cmake --preset "$1" || return 1
   touch "$stamp" # not the cache, or Ninja would run CMake again
+}
+
+require_supported_path() { # CMake or Ninja would fail with an error that does not name the cause
+  local character cause='' without_opening=${CHECKOUT//\[/} without_closing=${CHECKOUT//\]/}
+  ((${#without_opening} == ${#without_closing})) || cause='an unmatched square bracket'
+  for character in ';' '"' "\\" '#' '<' '>' '|'; do
+    [[ $CHECKOUT != *"$character"* ]] || cause="the character $character"
+  done
+  [[ -z $cause ]] || fail "CMake cannot build in $CHECKOUT, because that path contains $cause." \
+    "Rename that folder, or move the repository."
 }
 
 has_same_toolchain() { # has_same_toolchain DIRECTORY: as when it was configured

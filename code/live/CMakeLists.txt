@@ -1,6 +1,6 @@
 # The page of a running member as one string in raftd, as the player is one in raft.
 set(LIVE_SOURCE ${CMAKE_CURRENT_BINARY_DIR}/live_page.cpp)
-file(GLOB LIVE_PARTS CONFIGURE_DEPENDS *.js *.css *.html ../drawing/*.js ../drawing/*.css
+raft_glob(LIVE_PARTS CONFIGURE_DEPENDS *.js *.css *.html ../drawing/*.js ../drawing/*.css
   ../player/*.js ../player/*.css)
 set(bundle ${CMAKE_CURRENT_BINARY_DIR}/bundle)
 if(ESBUILD)

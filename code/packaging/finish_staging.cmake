@@ -24,8 +24,9 @@ ${CPACK_PACKAGE_NAME} (${CPACK_PACKAGE_VERSION}) unstable; urgency=medium
   execute_process(COMMAND chmod -R u=rwX,go=rX "${usr}" COMMAND_ERROR_IS_FATAL ANY)
 
   # With an older version beside the new one, `apt-get install build/packages/*.deb` would get both.
-  file(GLOB older
-    "${CPACK_OUTPUT_FILE_PREFIX}/${CPACK_PACKAGE_NAME}_*+${CPACK_RAFT_RELEASE}_*.deb")
+  include("${CMAKE_CURRENT_LIST_DIR}/../cmake/glob.cmake")
+  raft_escape_glob(escaped_output "${CPACK_OUTPUT_FILE_PREFIX}")
+  file(GLOB older "${escaped_output}/${CPACK_PACKAGE_NAME}_*+${CPACK_RAFT_RELEASE}_*.deb")
   if(older)
     file(REMOVE ${older})
   endif()

@@ -2,7 +2,7 @@
 # takes them in; the bytes become a C++ source in the build tree. Without esbuild the string is empty.
 find_program(ESBUILD esbuild)
 set(PLAYER_SOURCE ${CMAKE_CURRENT_BINARY_DIR}/player_template.cpp)
-file(GLOB PLAYER_PARTS CONFIGURE_DEPENDS *.js *.css *.html ../drawing/*.js ../drawing/*.css
+raft_glob(PLAYER_PARTS CONFIGURE_DEPENDS *.js *.css *.html ../drawing/*.js ../drawing/*.css
   ../step_panel/*)
 
 if(ESBUILD)

@@ -38,7 +38,7 @@ set(CONFIGURE_MODULE ${CMAKE_COMMAND} -G ${CMAKE_GENERATOR} -S ${CMAKE_CURRENT_S
 # ./learn limits the number of compilers with this variable.
 set(BUILD_MODULE sh -c "exec \"$@\" --parallel \"\${CMAKE_BUILD_PARALLEL_LEVEL:-${PROCESSORS}}\"" sh
   ${CMAKE_COMMAND} --build)
-file(GLOB_RECURSE MODULE_SOURCES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/code/*.h
+raft_glob(MODULE_SOURCES RECURSE CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/code/*.h
   ${PROJECT_SOURCE_DIR}/code/*.cpp)
 function(wasm_module directory publish) # makes DIRECTORY/raft.wasm
   add_custom_command(
@@ -57,9 +57,9 @@ add_custom_target(configure-wasm
   COMMAND ${CONFIGURE_MODULE} -B ${CMAKE_BINARY_DIR}/wasm -DRAFT_PUBLISH=OFF
   VERBATIM)
 
-file(GLOB SCRIPTS CONFIGURE_DEPENDS *.js *.css ../drawing/*.js ../drawing/*.css ../player/*.js
+raft_glob(SCRIPTS CONFIGURE_DEPENDS *.js *.css ../drawing/*.js ../drawing/*.css ../player/*.js
   ../step_panel/*)
-file(GLOB SCENARIOS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/diagrams/*/*.raft
+raft_glob(SCENARIOS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/diagrams/*/*.raft
   ${PROJECT_SOURCE_DIR}/tests/bugs/*.raft ${PROJECT_SOURCE_DIR}/exercises/*/*/exercise.toml
   ${PROJECT_SOURCE_DIR}/tests/golden/trials/*)
 function(playground_page directory publish) # makes DIRECTORY/playground.html and DIRECTORY/embed/
@@ -122,7 +122,7 @@ else()
   return()
 endif()
 set(OWN_RAFT ${PROJECT_SOURCE_DIR}/exercises/own-raft)
-file(GLOB GRADER_SOURCES CONFIGURE_DEPENDS ${OWN_RAFT}/battery/* ${OWN_RAFT}/browser/*.cpp)
+raft_glob(GRADER_SOURCES CONFIGURE_DEPENDS ${OWN_RAFT}/battery/* ${OWN_RAFT}/browser/*.cpp)
 add_custom_command(
   OUTPUT ${CMAKE_BINARY_DIR}/wasm/grader.wasm
   COMMAND ${BUILD_MODULE} ${CMAKE_BINARY_DIR}/wasm --target grader
@@ -131,7 +131,7 @@ add_custom_command(
   COMMENT "Compiling the own-Raft grader to WebAssembly"
   VERBATIM)
 set(EDITOR ${CMAKE_BINARY_DIR}/own-raft-editor)
-file(GLOB EDITOR_SOURCES CONFIGURE_DEPENDS ${OWN_RAFT}/browser/*.js ${OWN_RAFT}/browser/*.css
+raft_glob(EDITOR_SOURCES CONFIGURE_DEPENDS ${OWN_RAFT}/browser/*.js ${OWN_RAFT}/browser/*.css
   ${OWN_RAFT}/levels/*/*.raft ${OWN_RAFT}/levels/*/*.toml ../player/player.*)
 add_custom_command(
   OUTPUT ${EDITOR}/raft-grader.js

@@ -3,7 +3,7 @@
 directory_areas(instructions)
 find_package(benchmark QUIET)
 if(benchmark_FOUND)
-  file(GLOB BENCH_SOURCES CONFIGURE_DEPENDS *_bench.cpp)
+  raft_glob(BENCH_SOURCES CONFIGURE_DEPENDS *_bench.cpp)
   add_executable(bench EXCLUDE_FROM_ALL
     bench_main.cpp allocations.cpp byte_counter.cpp store_workloads.cpp ${BENCH_SOURCES})
   # Its own allocation counter would be compiled into the code that allocates.

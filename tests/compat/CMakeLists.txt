@@ -64,7 +64,7 @@ endfunction()
 
 # Each program links the target names of its own release.
 compat_test(7a99c81-library "raft-library;raft-zoo;raft-campaign" programs/library_7a99c81.cpp)
-file(GLOB demos 7a99c81/demos/*.cpp)
+raft_glob(demos 7a99c81/demos/*.cpp)
 compat_test(7a99c81-demos raft-cli programs/demos_7a99c81.cpp ${demos})
 
 compat_test(8a6770fb-templates raft::bugs programs/templates_8a6770fb.cpp)
@@ -78,7 +78,8 @@ add_test(NAME compat.8a6770fb-one-server
 if(TARGET raft-net)
   compat_program(5fd52e7f-counter 5fd52e7f/programs/counter.cpp)
   compat_program(5fd52e7f-replica programs/replica_5fd52e7f.cpp)
-  set(net_programs 5fd52e7f-counter 5fd52e7f-replica)
+  compat_test(4a6eadc0-net "" programs/net_4a6eadc0.cpp)
+  set(net_programs 5fd52e7f-counter 5fd52e7f-replica 4a6eadc0-net)
   foreach(name ${net_programs})
     target_link_libraries(compat-${name} PRIVATE raft::net)
   endforeach()
@@ -99,8 +100,8 @@ endforeach()
 
 if(TARGET raftd)
   add_custom_target(upgrade-programs)
-  set(releases 5fd52e7f 94f2edb6 aea6053c 80886f32 7d229af9 0fa40405)
-  set(ages early early recent recent latest latest)
+  set(releases 5fd52e7f 94f2edb6 aea6053c 80886f32 7d229af9 0fa40405 4a6eadc0)
+  set(ages early early middle middle recent recent latest)
   foreach(release age IN ZIP_LISTS releases ages)
     set(old ${CMAKE_BINARY_DIR}/releases/${release})
     add_custom_command(OUTPUT ${old}/bin/raftd ${old}/bin/replica
@@ -139,7 +140,7 @@ macro(compat_exercise my folder)
 endmacro()
 
 set(my ${CMAKE_CURRENT_SOURCE_DIR}/7a99c81/my)
-file(GLOB solutions RELATIVE ${my} ${my}/[0-9]*/*/*.h)
+raft_glob(solutions RELATIVE ${my} ${my}/[0-9]*/*/*.h)
 foreach(solution ${solutions})
   cmake_path(GET solution PARENT_PATH folder)
   compat_exercise(${my} ${folder})
@@ -169,17 +170,22 @@ foreach(folder
 endforeach()
 
 # All of a release's solutions take too long for every commit, so they are not in compat-programs.
-# The archive of 7d229af9 has C++ only for the exercises that it added.
-file(ARCHIVE_EXTRACT INPUT ${CMAKE_CURRENT_SOURCE_DIR}/7d229af9/my.tar.xz
-  DESTINATION ${CMAKE_CURRENT_BINARY_DIR}/7d229af9)
-foreach(release 80886f32 7d229af9)
+# The later archives have C++ only for the exercises that their release added or changed.
+foreach(release 7d229af9 4a6eadc0)
+  file(ARCHIVE_EXTRACT INPUT ${CMAKE_CURRENT_SOURCE_DIR}/${release}/my.tar.xz
+    DESTINATION ${CMAKE_CURRENT_BINARY_DIR}/${release})
+endforeach()
+foreach(release 80886f32 7d229af9 4a6eadc0)
   set(saved ${CMAKE_CURRENT_BINARY_DIR}/${release}/my)
-  file(GLOB folders RELATIVE ${saved} ${saved}/[0-9]*/*/*.h)
+  raft_glob(folders RELATIVE ${saved} ${saved}/[0-9]*/*/*.h)
   list(TRANSFORM folders REPLACE "/[^/]*$" "")
   list(REMOVE_DUPLICATES folders)
   foreach(folder ${folders})
     string(REGEX REPLACE "^0*([0-9]+)-[^/]*/0*([0-9]+)-.*" "\\1-\\2" number ${folder})
     set(target saved-solution-${number})
+    if(TARGET ${target})
+      string(APPEND target -${release})
+    endif()
     frozen_program(${target} ${PROJECT_SOURCE_DIR}/exercises/${folder}/test.cpp)
     target_include_directories(${target} BEFORE PRIVATE ${saved}/${folder})
     target_link_libraries(${target} PRIVATE exercise-frame exercise-trials)
@@ -237,7 +243,8 @@ compile_as_plain(compat-plain-headers)
 function(compat_plain_interface version)
   set(target compat-plain-interface-${version})
   add_library(${target} OBJECT EXCLUDE_FROM_ALL
-    programs/plain_94f2edb6.cpp programs/plain_aea6053c.cpp programs/plain_80886f32.cpp)
+    programs/plain_94f2edb6.cpp programs/plain_aea6053c.cpp programs/plain_80886f32.cpp
+    programs/plain_4a6eadc0.cpp)
   target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR}/code/plain/${version})
   target_compile_definitions(${target} PRIVATE ${ARGN})
   compile_as_plain(${target})

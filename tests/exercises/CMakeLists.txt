@@ -37,7 +37,7 @@ if(RAFT_TESTS_MAY_CALL_LEARN)
     PROPERTIES RESOURCE_LOCK "raft-mine;build-folder")
 endif()
 
-file(GLOB facts CONFIGURE_DEPENDS
+raft_glob(facts CONFIGURE_DEPENDS
   ${PROJECT_SOURCE_DIR}/exercises/[0-9][0-9]-*/[0-9][0-9]-*/exercise.toml)
 foreach(fact ${facts})
   cmake_path(GET fact PARENT_PATH folder)
@@ -69,7 +69,7 @@ compile_alone(readers.cpp step_checker_test.cpp)
 set_source_files_properties(readers.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 target_include_directories(own-raft-tests PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}
   ${PROJECT_SOURCE_DIR}/exercises/own-raft)
-discover_tests(own-raft-tests own-raft.)
+discover_area_tests(own-raft-tests own-raft.)
 test_program(own-raft-step-tests switchable-raft availability_steps_test.cpp client_steps_test.cpp
   snapshot_steps_test.cpp step_reports_test.cpp AREAS unit own-raft)
 add_area_test(NAME own-raft.steps COMMAND own-raft-step-tests --gtest_brief=1 AREAS unit own-raft)
@@ -78,8 +78,8 @@ add_area_test(NAME own-raft.saved-scenarios COMMAND own-raft-saved-tests --gtest
   AREAS unit own-raft)
 
 # The whole node, the disks and the store in which a reader's rules run, with rules that are wrong.
-file(GLOB trials CONFIGURE_DEPENDS *_trials_test.cpp)
+raft_glob(trials CONFIGURE_DEPENDS *_trials_test.cpp)
 test_program(exercise-frame-tests exercise-trials ${trials} plain_sheets_test.cpp
   two_turnstiles_test.cpp whole_node_test.cpp AREAS unit exercises)
 compile_alone(guard_trials_test.cpp plain_sheets_test.cpp)
-discover_tests(exercise-frame-tests exercises.)
+discover_area_tests(exercise-frame-tests exercises.)

@@ -1,5 +1,5 @@
 # Every scenario in diagrams/ must tell the story that is checked in.
-file(GLOB scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/diagrams/*/*.raft)
+raft_glob(scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/diagrams/*/*.raft)
 foreach(scenario ${scenarios})
   cmake_path(GET scenario STEM name)
   add_test(NAME golden.${name}

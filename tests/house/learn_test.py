@@ -153,6 +153,20 @@ class SmallHouse(unittest.TestCase):
         self.assertEqual(self.learn("test", "--al").returncode, 2)
         self.assertEqual(self.learn("demo", "six").returncode, 2)
 
+    def test_a_path_that_cmake_cannot_use_is_named_before_configuring(self):
+        for name, cause in (("C#", "the character #"), ("a;b", "the character ;"),
+                            ("a\\b", "the character \\"), ("[a] [b", "an unmatched square bracket"),
+                            ("CS 451 [fall]", None)):
+            folder = self.root / name
+            shutil.copytree(self.root / "code", folder / "code")
+            for file in ("learn", "raft-for-tests"):
+                shutil.copy(self.root / file, folder)
+            done = self.learn("nodes", folder=folder)
+            self.assertEqual(done.returncode == 0, cause is None, done.stderr)
+            self.assertEqual("cmake --preset" in self.calls(), cause is None)
+            if cause:
+                self.assertIn(f"{folder}, because that path contains {cause}.", done.stderr)
+
     def test_colour_never_goes_into_a_pipe(self):
         self.assertNotIn("\x1b", self.learn("--help").stdout + self.learn("demo").stdout)
 

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
-"""The house in a folder whose name a shell would take apart: what CMake calls by our own commands
-is called as it should be there. (What it compiles, it quotes itself.)"""
+"""A checkout in a folder whose name has a meaning in a shell or in a glob pattern."""
 
+import json
 import re
 import shutil
 import subprocess
@@ -13,16 +13,19 @@ ROOT = Path(__file__).resolve().parents[2]
 ROOMS = ("code", "chapters", "docs", "examples", "exercises", "tests")
 
 
+def copy_checkout(root):
+    root.mkdir()
+    shutil.copy(ROOT / "CMakeLists.txt", root)
+    for room in ROOMS:
+        shutil.copytree(ROOT / room, root / room, ignore=shutil.ignore_patterns("node_modules"))
+
+
 class OddFolder(unittest.TestCase):
-    def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.root = Path(folder.name).resolve() / "it's (my) raft & co"
-        self.root.mkdir()
-        shutil.copy(ROOT / "CMakeLists.txt", self.root)
-        for room in ROOMS:
-            shutil.copytree(ROOT / room, self.root / room,
-                            ignore=shutil.ignore_patterns("node_modules"))
+    @classmethod
+    def setUpClass(cls):
+        cls.top = Path(cls.enterClassContext(tempfile.TemporaryDirectory())).resolve()
+        cls.root = cls.top / "it's (my) raft & co? * [fall]"
+        copy_checkout(cls.root)
 
     def done(self, *command):
         run = subprocess.run(command, cwd=self.root, stdout=subprocess.PIPE, encoding="utf-8",
@@ -38,11 +41,42 @@ class OddFolder(unittest.TestCase):
         self.done("ninja", "-C", "build", made)
         self.assertIn("std::string_view", (self.root / "build" / made).read_text(encoding="utf-8"))
 
+    def test_the_build_has_the_same_files_as_in_a_plain_folder(self):
+        def compiled(root):
+            self.done("cmake", "-S", root, "-B", root / "build", "-G", "Ninja")
+            commands = json.loads((root / "build/compile_commands.json").read_bytes())
+            return sorted(Path(command["file"]).relative_to(root) for command in commands)
+
+        def globbed(root):
+            script = (root / "build/CMakeFiles/VerifyGlobs.cmake").read_text(encoding="utf-8")
+            return sorted(re.findall(f'^  "{re.escape(str(root))}/(.*)"$', script, re.MULTILINE))
+
+        plain = self.top / "plain"
+        copy_checkout(plain)
+        self.assertEqual(compiled(self.root), compiled(plain))
+        self.assertEqual(globbed(self.root), globbed(plain))
+        self.assertIn("code/drawing/drawing.css", globbed(plain))  # its patterns begin with ".."
+
+    def test_the_headers_are_staged_for_installation(self):
+        script = self.top / "stage.cmake"
+        script.write_text(f"""include([=[{self.root}/code/cmake/stage_headers.cmake]=])
+            raft_stage_headers(net [=[{self.root}/staged]=])""", encoding="utf-8")
+        self.done("cmake", "-P", script)
+        self.assertCountEqual([file.name for file in self.root.glob("staged/net/*")],
+                              [file.name for file in self.root.glob("code/net/*.h")])
+
+    def test_every_glob_escapes_its_directory(self):
+        for pattern in ("CMakeLists.txt", "*.cmake", "*.cmake.in"):
+            for file in self.root.rglob(pattern):
+                if file.name != "glob.cmake" and file.relative_to(self.root).parts[0] != "build":
+                    self.assertNotRegex(file.read_text(encoding="utf-8"),
+                                        r"file\(GLOB(?!.*escaped)", f"Use raft_glob() in {file}.")
+
     def test_the_headers_are_read_into_such_a_folder(self):
         if not shutil.which("doxygen"):
             self.skipTest("there is no doxygen here")
         book = self.root / "build/book"
-        book.mkdir(parents=True)
+        book.mkdir(parents=True, exist_ok=True)
         self.done("env", f"RAFT_BOOK={book}", "doxygen", "docs/Doxyfile")
         self.assertTrue((book / "doxygen/xml/index.xml").exists())
 

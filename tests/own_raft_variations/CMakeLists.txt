@@ -1,7 +1,7 @@
 # The own-Raft grader must accept every correct Raft. own-raft-variations, without options, runs
 # the whole campaign; the tests run a sample of it.
 directory_areas(own-raft)
-file(GLOB server CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/exercises/switchable/*.cpp)
+raft_glob(server CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/exercises/switchable/*.cpp)
 add_library(switchable-raft STATIC EXCLUDE_FROM_ALL ${server})
 target_include_directories(switchable-raft PUBLIC ${PROJECT_SOURCE_DIR}/tests/exercises)
 target_link_libraries(switchable-raft PUBLIC own-raft-levels)

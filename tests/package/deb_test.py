@@ -28,8 +28,8 @@ def make_package(kind, folder, **variables):
     (folder / "site/index.html").write_text("the book", encoding="utf-8")
     config = folder / f"{kind}.cmake"
     config.write_text(f"""
-        include([[{BUILD}/code/packaging/{kind}.cmake]])
-        list(TRANSFORM CPACK_INSTALLED_DIRECTORIES REPLACE .*/site [[{folder}/site]])
+        include([==[{BUILD}/code/packaging/{kind}.cmake]==])
+        list(TRANSFORM CPACK_INSTALLED_DIRECTORIES REPLACE .*/site [==[{folder}/site]==])
     """, encoding="utf-8")
     environment = {name: value for name, value in os.environ.items() if not name.startswith("DEB")}
     output(os.environ["CPACK"], "--config", config,

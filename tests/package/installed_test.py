@@ -88,7 +88,8 @@ class Simulator(Installed):
                 (f"raft campaign {unsafe}", 1, ""),
                 ("raft run -", 2, "servers 3\nxyzzy\n")):
             with self.subTest(command):
-                self.assertRegex(self.shell(command, status, stdin), f"{DATA}/(code|docs)/")
+                self.assertRegex(self.shell(command, status, stdin),
+                                 re.escape(str(DATA)) + "/(code|docs)/")
 
     def test_explore_starts_from_an_installed_scenario(self):
         self.shell("raft explore --from tests/explorer/change-begun.raft --terms 1 --memory 16",

@@ -53,7 +53,7 @@ target_include_directories(plain-compaction-fuzzer SYSTEM
   PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/fuzzer-final)
 foreach(chapter 02-election 03-replication 04-safety)
   string(REGEX REPLACE "^[0-9]+-" "" version ${chapter})
-  file(GLOB experiments ${PROJECT_SOURCE_DIR}/chapters/${chapter}/*.cpp)
+  raft_glob(experiments ${PROJECT_SOURCE_DIR}/chapters/${chapter}/*.cpp)
   list(FILTER experiments EXCLUDE REGEX "/demo\\.cpp$")
   add_library(plain-experiments-${version} OBJECT EXCLUDE_FROM_ALL ${experiments})
   set_target_properties(plain-experiments-${version} PROPERTIES UNITY_BUILD OFF)

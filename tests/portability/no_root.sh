@@ -55,7 +55,7 @@ prepare_root() {
   mkdir -p "$root$checkout"
   find "$root$checkout" -mindepth 1 -maxdepth 1 ! -name build -exec rm -rf --one-file-system {} +
   copy_sources "$root$checkout"
-  find "$root$checkout" -path "$root$checkout/build" -prune -o -exec chown -h "$reader" {} +
+  (cd "$root$checkout" && find . -path ./build -prune -o -exec chown -h "$reader" {} +)
 
   local tool
   for tool in apt-get cc c++ g++ clang python3 sudo; do

@@ -47,7 +47,7 @@ function(run_in_ctest command)
 endfunction()
 
 # Registers each case of a GoogleTest program, in the program's areas.
-function(discover_tests target prefix)
+function(discover_area_tests target prefix)
   get_property(areas TARGET ${target} PROPERTY AREAS)
   areas_in_preset(areas ${target} ${areas})
   run_in_ctest("set_tests_properties(${target}_NOT_BUILT PROPERTIES LABELS [[${areas}]])")

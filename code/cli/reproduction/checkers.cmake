@@ -15,7 +15,7 @@ function(reproduction_checker folder)
   set(name raft-check-${chapter}-${CMAKE_MATCH_2})
   set(sources ${CMAKE_CURRENT_BINARY_DIR}/${name}-sources)
   set(writer ${PROJECT_SOURCE_DIR}/exercises/tutor/buggy_program.py)
-  file(GLOB inputs ${folder}/solution/*.diff ${PROJECT_SOURCE_DIR}/code/plain/*/*.h)
+  raft_glob(inputs ${folder}/solution/*.diff ${PROJECT_SOURCE_DIR}/code/plain/*/*.h)
   add_custom_command(OUTPUT ${sources}/raft.h
     COMMAND ${PYTHON} -B ${writer} ${folder} ${sources}
     DEPENDS ${writer} ${inputs}
@@ -35,7 +35,7 @@ function(reproduction_checker folder)
     ${name}-bug)
 endfunction()
 
-file(GLOB descriptions CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/exercises/*/*/exercise.toml)
+raft_glob(descriptions CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/exercises/*/*/exercise.toml)
 foreach(description ${descriptions})
   file(STRINGS ${description} reproduces REGEX "^kind = \"reproduce\"")
   if(reproduces)

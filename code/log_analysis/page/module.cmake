@@ -1,6 +1,6 @@
 # logs.wasm, a part of the project in code/playground/module. It has the simulator's options, but
 # none of its code.
-file(GLOB LOG_ANALYSIS CONFIGURE_DEPENDS ${CODE}/log_analysis/*.cpp)
+raft_glob(LOG_ANALYSIS CONFIGURE_DEPENDS ${CODE}/log_analysis/*.cpp)
 add_executable(logs ${LOG_ANALYSIS} ${CMAKE_CURRENT_LIST_DIR}/exports.cpp wasi.cpp)
 set_target_properties(logs PROPERTIES SUFFIX .wasm UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
 set_source_files_properties(${CMAKE_CURRENT_LIST_DIR}/exports.cpp PROPERTIES

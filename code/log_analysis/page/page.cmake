@@ -1,6 +1,6 @@
 # The files of docs/logs.md, in build/log-checker. code/playground/CMakeLists.txt includes this
 # where it has found a compiler for WebAssembly. The local book and the site have the same files.
-file(GLOB CHECKER_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/../*.h
+raft_glob(CHECKER_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/../*.h
   ${CMAKE_CURRENT_LIST_DIR}/../*.cpp ${CMAKE_CURRENT_LIST_DIR}/*.cpp)
 add_custom_command(
   OUTPUT ${CMAKE_BINARY_DIR}/wasm/logs.wasm
@@ -9,7 +9,7 @@ add_custom_command(
   DEPENDS ${CMAKE_BINARY_DIR}/wasm/raft.wasm ${CHECKER_SOURCES}
   COMMENT "Compiling the log checker to WebAssembly"
   VERBATIM)
-file(GLOB CHECKER_SCRIPTS CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*.js
+raft_glob(CHECKER_SCRIPTS CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*.js
   ${CMAKE_CURRENT_LIST_DIR}/*.css)
 add_custom_command(
   OUTPUT ${CMAKE_BINARY_DIR}/log-checker/log-checker.js

@@ -8,6 +8,7 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 option(RAFT_PUBLISH "Make the smallest module, which takes much longer to link" OFF)
 set(CODE ${CMAKE_CURRENT_SOURCE_DIR}/../..)
+include(${CODE}/cmake/glob.cmake)
 
 # Warnings are recorded, and the test build.warnings fails on them.
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
@@ -30,7 +31,7 @@ set(FOLDERS core text background node election replication safety membership sto
   linearizability trace rendering invariants simulation plain_host scenario bugs tutor playground
   playground/module)
 list(TRANSFORM FOLDERS REPLACE "(.+)" "${CODE}/\\1/*.cpp" OUTPUT_VARIABLE PATTERNS)
-file(GLOB SOURCES CONFIGURE_DEPENDS ${PATTERNS})
+raft_glob(SOURCES CONFIGURE_DEPENDS RELATIVE ${CODE} ${PATTERNS})
 # The page draws by itself: it needs what pictures are made of, but none of the program's pictures.
 # It has no files either, and checks no counters or transactions.
 set(UNUSED
@@ -45,16 +46,16 @@ set(UNUSED
   rendering/svg_pills.cpp rendering/svg_strips.cpp rendering/svg_style.cpp rendering/terminal.cpp
   rendering/terminal_legend.cpp rendering/text_width.cpp storage/file_disk.cpp
   storage/file_disk_system.cpp trace/merge.cpp)
-list(TRANSFORM UNUSED PREPEND ${CODE}/)
 list(REMOVE_ITEM SOURCES ${UNUSED})
 
 # Small rather than fast: it is sent to every reader, and a run takes milliseconds either way.
 # Indexes have 64 bits and addresses 32 here; a log that is in memory is not longer than memory.
 list(FILTER SOURCES EXCLUDE REGEX "/face[.]cpp$")
 # In a shared unit, a using-directive in bugs/ would make names in later files ambiguous.
-file(GLOB BUGS ${CODE}/bugs/*.cpp)
+raft_glob(BUGS RELATIVE ${CODE} ${CODE}/bugs/*.cpp)
 list(REMOVE_ITEM SOURCES ${BUGS})
 list(APPEND SOURCES ${BUGS})
+list(TRANSFORM SOURCES PREPEND ${CODE}/)
 add_library(simulator OBJECT ${SOURCES})
 # Each group of files is compiled as one, so that they share their template instantiations.
 set_target_properties(simulator PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
@@ -115,8 +116,8 @@ add_module(raft face.cpp)
 if(NOT RAFT_PUBLISH)
   include(${CODE}/log_analysis/page/module.cmake) # likewise, the module of docs/logs.md
   set(OWN_RAFT ${ROOT}exercises/own-raft)
-  file(GLOB FUZZER CONFIGURE_DEPENDS ${CODE}/campaign/*.cpp)
-  file(GLOB BATTERY CONFIGURE_DEPENDS ${OWN_RAFT}/battery/*.cpp ${OWN_RAFT}/browser/*.cpp)
+  raft_glob(FUZZER CONFIGURE_DEPENDS ${CODE}/campaign/*.cpp)
+  raft_glob(BATTERY CONFIGURE_DEPENDS ${OWN_RAFT}/battery/*.cpp ${OWN_RAFT}/browser/*.cpp)
   # These need threads, files or a command line.
   list(FILTER FUZZER EXCLUDE REGEX "/campaign[.]cpp$")
   list(FILTER BATTERY EXCLUDE REGEX "/(compiled_program|level|main|program)[.]cpp$")

@@ -2,7 +2,7 @@
 # nobody waits for it who does not make raftd.
 set(GENERATED ${CMAKE_CURRENT_BINARY_DIR}/generated)
 file(MAKE_DIRECTORY ${GENERATED})
-file(GLOB PROTOCOLS CONFIGURE_DEPENDS *.proto)
+raft_glob(PROTOCOLS CONFIGURE_DEPENDS *.proto)
 add_library(raft-protocol STATIC ${PROTOCOLS})
 protobuf_generate(TARGET raft-protocol LANGUAGE cpp PROTOC_OUT_DIR ${GENERATED})
 protobuf_generate(TARGET raft-protocol LANGUAGE grpc PROTOC_OUT_DIR ${GENERATED}

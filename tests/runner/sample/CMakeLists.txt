@@ -16,7 +16,7 @@ add_area_test(NAME slow.passes COMMAND test -e slow-built AREAS slow)
 add_executable(cases cases.cpp)
 target_link_libraries(cases PRIVATE GTest::gtest_main)
 set_target_properties(cases PROPERTIES AREAS skips)
-discover_tests(cases skips.)
+discover_area_tests(cases skips.)
 add_area_test(NAME skips.whole_program COMMAND cases --gtest_brief=1 --gtest_filter=-*DISABLED*
   AREAS skips)
 add_area_test(NAME skips.exit_code COMMAND sh -c "echo starting; echo no disk; exit 77" AREAS skips)
