@@ -21,9 +21,17 @@ compile_alone(coordination/change_queue.cpp coordination/forwarding.cpp scenario
 target_link_libraries(raft-server PUBLIC raft-core)
 library_piece(server simulated-disk)
 optimise(-O2 raft-simulated-disk)
+include(net/net.cmake)
+if(PROJECT_IS_TOP_LEVEL AND RAFT_NET_ONLY)
+  if(NOT TARGET raft-net)
+    message(FATAL_ERROR "raft::net needs Boost's headers and OpenSSL 3. Install them (on Debian, "
+      "libboost-dev and libssl-dev), or add their directories to CMAKE_PREFIX_PATH.")
+  endif()
+  include(cmake/package.cmake)
+  return()
+endif()
 raft_library(store store security)
 target_link_libraries(raft-store PUBLIC raft-server)
-include(net/net.cmake)
 if(NOT PROJECT_IS_TOP_LEVEL)
   # For a project that takes this one in as a folder: its includes say "raft/node/node.h", as they
   # would of an installed package, and only what it links is built.

@@ -4,11 +4,12 @@ include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
 set(PACKAGE ${CMAKE_INSTALL_LIBDIR}/cmake/raft)
 
-set(components core server store simulation bugs tools)
-if(TARGET raft-net)
-  list(APPEND components net)
-endif()
-foreach(name ${components})
+set(INSTALLED_COMPONENTS "")
+foreach(name core server store net simulation bugs tools)
+  if(NOT TARGET raft-${name})
+    continue()
+  endif()
+  list(APPEND INSTALLED_COMPONENTS ${name})
   get_target_property(folders raft-${name} RAFT_FOLDERS)
   if(name STREQUAL "core")
     list(APPEND folders cluster tracing zoo) # these contain only forwarding headers
@@ -27,5 +28,7 @@ endforeach()
 
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/package/raft-config-version.cmake
   COMPATIBILITY SameMajorVersion)
-install(FILES cmake/raft-config.cmake ${PROJECT_BINARY_DIR}/package/raft-config-version.cmake
+configure_file(cmake/raft-config.cmake.in ${PROJECT_BINARY_DIR}/package/raft-config.cmake @ONLY)
+install(FILES ${PROJECT_BINARY_DIR}/package/raft-config.cmake
+  ${PROJECT_BINARY_DIR}/package/raft-config-version.cmake
   DESTINATION ${PACKAGE} COMPONENT library)

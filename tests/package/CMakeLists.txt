@@ -27,8 +27,12 @@ add_test_unless("${missing}" package.counter
   ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/counter_test.py -v)
 set_tests_properties(package.counter PROPERTIES FIXTURES_REQUIRED installed-package
   ENVIRONMENT "CMAKE=${CMAKE_COMMAND};CXX=${CMAKE_CXX_COMPILER};RAFT_PREFIX=${PREFIX}")
+add_test_unless("${missing}" package.net_only
+  ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/net_only_test.py -v AREAS default package)
+set_tests_properties(package.net_only PROPERTIES
+  ENVIRONMENT "CMAKE=${CMAKE_COMMAND};CXX=${CMAKE_CXX_COMPILER}")
 
-# The default build compiles it too, with the project's warnings.
+# The default build compiles the counter too, with the project's warnings.
 if(TARGET raft-net)
   file(MAKE_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/include)
   file(CREATE_LINK ${PROJECT_SOURCE_DIR}/code ${CMAKE_CURRENT_BINARY_DIR}/include/raft SYMBOLIC)

@@ -1,8 +1,10 @@
 """Builds examples/counter outside the checkout, runs three replicas, and kills their leader.
+Each way to get the library must also link into a shared library, which Python then loads.
 
 The environment names the tools (CMAKE, CXX) and the installed package (RAFT_PREFIX).
 """
 
+import ctypes
 import os
 import select
 import shutil
@@ -12,6 +14,8 @@ import tempfile
 import time
 import unittest
 from pathlib import Path
+
+import net_only_test
 
 ROOT = Path(__file__).resolve().parents[2]
 TIMEOUT = 60  # seconds
@@ -30,6 +34,10 @@ class Counter(unittest.TestCase):
 
     def build(self, *options):
         shutil.copytree(ROOT / "examples/counter", self.folder / "source")
+        shutil.copy(ROOT / "tests/package/plugin.cpp", self.folder / "source")
+        with (self.folder / "source/CMakeLists.txt").open("a", encoding="utf-8") as file:
+            file.write("add_library(plugin MODULE plugin.cpp)\n"
+                       "target_link_libraries(plugin PRIVATE raft::net)\n")
         cmake = os.environ["CMAKE"]
         self.run_tool(cmake, "-S", "source", "-B", "build", "-G", "Ninja", *options)
         self.run_tool(cmake, "--build", "build")
@@ -88,6 +96,12 @@ class Counter(unittest.TestCase):
             process.stdin.close()
             self.assertEqual(process.wait(TIMEOUT), 0)
 
+    def check_plugin(self):
+        plugin = ctypes.CDLL(str(self.folder / "build/libplugin.so"))
+        plugin.append_text.restype = ctypes.c_size_t
+        replica = bytes(self.folder / "plugin-data"), self.reserve_address().encode()
+        self.assertEqual([plugin.append_text(*replica, text) for text in (b"abc", b"de")], [3, 5])
+
     def test_is_short(self):
         source = (ROOT / "examples/counter/counter.cpp").read_text(encoding="utf-8")
         self.assertLess(len(source.splitlines()), 80)
@@ -95,6 +109,20 @@ class Counter(unittest.TestCase):
     def test_installed_package(self):
         self.build("-DCMAKE_PREFIX_PATH=" + os.environ["RAFT_PREFIX"])
         self.check_failover()
+        self.check_plugin()
+
+    def test_net_only_installation(self):
+        cmake = os.environ["CMAKE"]
+        # Without optimization, which would only make the test slower.
+        self.run_tool(cmake, "-S", ROOT, "-B", "net", *net_only_test.OPTIONS,
+                      "-DCMAKE_BUILD_TYPE=None")
+        self.run_tool(cmake, "--build", "net")
+        self.run_tool(cmake, "--install", "net", "--prefix", "prefix")
+        self.assertCountEqual([file.name for file in self.folder.glob("prefix/**/*.a")],
+                              ["libraft-core.a", "libraft-server.a", "libraft-net.a"])
+        self.build(f"-DCMAKE_PREFIX_PATH={self.folder}/prefix")
+        self.check_failover()
+        self.check_plugin()
 
     def test_fetch_content(self):
         # A new repository, so that uncommitted changes are tested too.
@@ -109,6 +137,7 @@ class Counter(unittest.TestCase):
         self.build("-DRAFT_GIT_URL=" + repository.as_uri(),
                    "-DCMAKE_DISABLE_FIND_PACKAGE_fmt=ON")
         self.check_failover()
+        self.check_plugin()
 
     def test_the_other_libraries_configure_without_openssl(self):
         printed = self.run_tool(os.environ["CMAKE"], "-S", ROOT / "tests/package/outside", "-B",

@@ -40,7 +40,8 @@ def main(raftd):
     try:
         cluster.leader()
         endpoints = cluster.endpoints().replace("http://", "")
-        return subprocess.run(["node", "--test-reporter=tap", os.path.join(HERE, "client.test.mjs")],
+        return subprocess.run(["node", "--test-reporter=tap",
+                               os.path.join(HERE, "client.test.mjs")],
                               env={**os.environ, "ENDPOINTS": endpoints}, timeout=120,
                               check=False).returncode
     finally:
