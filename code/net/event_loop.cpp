@@ -49,6 +49,11 @@ void EventLoop::Impl::run(const Hooks& hooks) {
       if (next_tick <= now) next_tick = now + hooks.tick_interval;
     }
     busy = hooks.on_turn && hooks.on_turn();
+    if (!hooks.on_missed_ticks) continue;
+    if (const auto missed = (Clock::now() - next_tick) / hooks.tick_interval; missed > 0) {
+      next_tick += missed * hooks.tick_interval;
+      hooks.on_missed_ticks(static_cast<std::uint64_t>(missed));
+    }
   }
 }
 

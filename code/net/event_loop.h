@@ -3,6 +3,7 @@
 /// The thread that owns a replica: it reads sockets, runs posted tasks and delivers ticks.
 
 #include <chrono>
+#include <cstdint>
 #include <functional>
 #include <memory>
 
@@ -21,13 +22,15 @@ class EventLoop {
  public:
   using Task = MoveOnlyFunction<void()>;
 
-  /// Called on the loop's thread. Either function may be empty.
+  /// Called on the loop's thread. Any function may be empty.
   struct Hooks {
     std::chrono::steady_clock::duration tick_interval = std::chrono::seconds(1);
     /// Ticks that a stalled thread missed are not made up.
     std::function<void()> on_tick = {};
     /// Returns true if work remains, so that the next turn starts without waiting.
     std::function<bool()> on_turn = {};
+    /// Receives the number of ticks that a long `on_turn` has skipped, before any further input.
+    std::function<void(std::uint64_t)> on_missed_ticks = {};
   };
 
   EventLoop();

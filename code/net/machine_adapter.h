@@ -35,11 +35,14 @@ class MachineAdapter {
     machine_ = &machine;
     restore();
   }
+  /// Makes get() return nothing, for an owner that calls query() once Server has allowed a read.
+  void defer_queries() const { deferred_ = true; }
   /// Whether the machine rejected a snapshot. It is not called again, and results are meaningless.
   bool failed() const { return failed_; }
 
   std::string apply(std::string_view command) { return failed_ ? "" : machine_->apply(command); }
-  std::string get(std::string_view query) const { return failed_ ? "" : machine_->query(query); }
+  std::string query(std::string_view text) const { return failed_ ? "" : machine_->query(text); }
+  std::string get(std::string_view text) const { return deferred_ ? "" : query(text); }
   std::string snapshot() const { return failed_ ? "" : machine_->snapshot(); }
 
   friend bool operator==(const MachineAdapter&, const MachineAdapter&) = default;
@@ -53,6 +56,7 @@ class MachineAdapter {
   mutable StateMachine* machine_ = nullptr;
   mutable std::optional<std::string> snapshot_;
   mutable bool failed_ = false;
+  mutable bool deferred_ = false;
 };
 
 }  // namespace raft::net

@@ -13,33 +13,63 @@ std::string encode_response(RequestId id, const Result& result) {
   return encode(ResponseFrame{id, unknown, "the result is too large to return from the leader"});
 }
 
+std::string describe_timeout(const PendingRequests::Entry& entry, bool behind) {
+  if (entry.queued) return "timed out behind earlier requests";
+  if (!entry.in_flight) return "timed out: " + entry.retry_reason;
+  return behind ? "timed out while the state machine was applying earlier commands"
+                : "timed out: no response from the leader or from a majority";
+}
+
 }  // namespace
 
+Result rejection(std::string message) {
+  return std::unexpected(Error{Error::Kind::rejected, std::move(message)});
+}
+
+Result permanent_rejection(std::string message) {
+  return std::unexpected(Error{Error::Kind::rejected, std::move(message), /*permanent=*/true});
+}
+
 RequestId PendingRequests::add(Entry entry) {
-  const RequestId id = ++last_id_;
   const std::size_t size = entry.request.bytes.size();
   bytes_ += size;
-  entries_.emplace(id, std::move(entry));
+  const RequestId id = entries_.add(std::move(entry));
   if (size > max_command_bytes) {
-    fail(id, "the request has " + std::to_string(size) + " bytes, and the limit is " +
-                 std::to_string(max_command_bytes));
+    finish(id,
+           permanent_rejection("the request has " + std::to_string(size) +
+                               " bytes, and the limit is " + std::to_string(max_command_bytes)));
   } else if (entries_.size() > max_count || bytes_ > max_bytes) {
-    fail(id, "too many pending requests; retry when earlier ones have finished");
+    finish(id, rejection("too many pending requests; retry when earlier ones have finished"));
   } else {
     ready_.push_back(id);
   }
   return id;
 }
 
-PendingRequests::Entry* PendingRequests::find(RequestId id) {
-  const auto found = entries_.find(id);
-  return found == entries_.end() ? nullptr : &found->second;
+std::vector<RequestId> PendingRequests::take_ready() {
+  std::erase_if(ready_, [this](RequestId id) { return find(id) == nullptr; });
+  for (const RequestId id : ready_) find(id)->in_flight = true;
+  return std::exchange(ready_, {});
 }
 
-std::vector<RequestId> PendingRequests::take_ready() {
-  std::erase_if(ready_, [this](RequestId id) { return !entries_.contains(id); });
-  for (const RequestId id : ready_) entries_.at(id).in_flight = true;
-  return std::exchange(ready_, {});
+void PendingRequests::hold(RequestId id) {
+  Entry& entry = *find(id);
+  entry.in_flight = false;
+  entry.queued = true;
+  held_.push_back(id);
+}
+
+RequestId PendingRequests::release_held() {
+  while (!held_.empty()) {
+    const RequestId id = held_.front();
+    held_.pop_front();
+    if (Entry* const entry = find(id)) {
+      entry->in_flight = true;
+      entry->queued = false;
+      return id;
+    }
+  }
+  return 0;
 }
 
 void PendingRequests::finish(RequestId id, Result result) {
@@ -69,36 +99,41 @@ void PendingRequests::retry(RequestId id, std::string_view reason) {
   retrying_.push_back(id);
 }
 
-void PendingRequests::tick(std::uint64_t now, ReplicaId leader, std::uint64_t grace) {
-  for (auto next = entries_.begin(); next != entries_.end();) {
-    auto& [id, entry] = *next++;
+void PendingRequests::tick(std::uint64_t now, ReplicaId leader, std::uint64_t grace, bool behind) {
+  entries_.for_each([&](RequestId id, Entry& entry) {
     if (entry.leader != 0 && entry.leader != leader) ++entry.ticks_since_leader_change;
     if (entry.ticks_since_leader_change > grace) {
       fail(id, "the leader changed before it responded");
     } else if (now >= entry.deadline) {
-      fail(id, "timed out: " + (entry.in_flight ? "no response from the leader or from a majority"
-                                                : entry.retry_reason));
+      fail(id, describe_timeout(entry, behind));
     }
-  }
+  });
+  while (!held_.empty() && find(held_.front()) == nullptr) held_.pop_front();
   ready_.insert(ready_.end(), retrying_.begin(), retrying_.end());
   retrying_.clear();
 }
 
 void PendingRequests::fail_all(const std::string& reason) {
-  while (!entries_.empty()) fail(entries_.begin()->first, reason);
+  entries_.for_each([&](RequestId id, const Entry& entry) {
+    if (entry.origin && !entry.in_flight) return retry(id, "the leader has stopped");
+    fail(id, reason, /*permanent=*/true);
+  });
   ready_.clear();
   retrying_.clear();
+  held_.clear();
 }
 
-void PendingRequests::fail(RequestId id, const std::string& reason) {
-  const Entry& entry = entries_.at(id);
-  const bool may_apply = entry.in_flight && entry.request.kind != Request::Kind::read;
-  finish(id,
-         std::unexpected(Error{may_apply ? Error::Kind::unknown : Error::Kind::rejected, reason}));
+void PendingRequests::fail(RequestId id, const std::string& reason, bool permanent) {
+  const Entry& entry = *find(id);
+  if (entry.in_flight && entry.request.kind != Request::Kind::read) {
+    return finish(id, std::unexpected(Error{Error::Kind::unknown, reason}));
+  }
+  finish(id, permanent ? permanent_rejection(reason) : rejection(reason));
 }
 
 void PendingRequests::remove(RequestId id) {
-  bytes_ -= entries_.extract(id).mapped().request.bytes.size();
+  bytes_ -= find(id)->request.bytes.size();
+  entries_.erase(id);
 }
 
 }  // namespace raft::net

@@ -4,17 +4,23 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
+#include <deque>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "net/id_table.h"
 #include "net/replica_core.h"
 #include "net/replica_message.h"
 
 namespace raft::net {
+
+/// The result of a request that had no effect, and may succeed if it is repeated.
+Result rejection(std::string message);
+/// The result of a request that had no effect, and would be rejected again.
+Result permanent_rejection(std::string message);
 
 /// Tracks deadlines, and routes each result to the local caller or to the follower that forwarded
 /// the request.
@@ -39,17 +45,26 @@ class PendingRequests {
     ReplicaId leader = 0;
     std::uint64_t ticks_since_leader_change = 0;
     std::string retry_reason = "no leader";
+    /// It waits for the state machine, and not for the network.
+    bool queued = false;
   };
 
   /// IDs start after `last_id`. `out` must outlive this object.
-  PendingRequests(RequestId last_id, ReplicaCore::Outputs& out) : last_id_(last_id), out_(out) {}
+  PendingRequests(RequestId last_id, ReplicaCore::Outputs& out) : out_(out), entries_(last_id) {}
 
   /// Rejects the request at once if it exceeds a limit.
   RequestId add(Entry entry);
   /// Null if the request has finished.
-  Entry* find(RequestId id);
+  Entry* find(RequestId id) { return entries_.find(id); }
+  bool empty() const { return entries_.size() == 0; }
   /// The requests that are due for an attempt. Each is marked as in flight.
   std::vector<RequestId> take_ready();
+
+  /// Keeps a command out of the log until release_held() returns it.
+  void hold(RequestId id);
+  bool has_held() const { return !held_.empty(); }
+  /// Returns the command that has been held longest, marked as in flight, or 0.
+  RequestId release_held();
 
   /// These two ignore requests that have finished.
   void finish(RequestId id, Result result);
@@ -57,19 +72,21 @@ class PendingRequests {
   void retry(RequestId id, std::string_view reason);
 
   /// Fails requests that are past their deadline, or whose `leader` was replaced `grace` ticks ago.
-  void tick(std::uint64_t now, ReplicaId leader, std::uint64_t grace);
+  /// @param behind  whether the state machine has a backlog, which explains a timeout
+  void tick(std::uint64_t now, ReplicaId leader, std::uint64_t grace, bool behind = false);
+  /// For a replica that has stopped.
   void fail_all(const std::string& reason);
 
  private:
-  void fail(RequestId id, const std::string& reason);
+  void fail(RequestId id, const std::string& reason, bool permanent = false);
   void remove(RequestId id);
 
-  RequestId last_id_;
   ReplicaCore::Outputs& out_;
-  std::map<RequestId, Entry> entries_;
+  IdTable<Entry> entries_;
   std::size_t bytes_ = 0;
   std::vector<RequestId> ready_;
   std::vector<RequestId> retrying_;
+  std::deque<RequestId> held_;
 };
 
 }  // namespace raft::net

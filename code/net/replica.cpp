@@ -7,15 +7,17 @@
 #include <map>
 #include <mutex>
 #include <optional>
-#include <random>
 #include <thread>
+#include <unordered_map>
 #include <utility>
 
 #include "core/checksum.h"
+#include "core/ensure.h"
 #include "net/address.h"
 #include "net/disk_thread.h"
 #include "net/event_loop.h"
 #include "net/peer_transport.h"
+#include "net/pending_requests.h"
 #include "net/replica_core.h"
 #include "net/replica_directory.h"
 #include "net/replica_membership.h"
@@ -25,7 +27,6 @@ namespace raft::net {
 namespace {
 
 constexpr std::uint32_t ticks_per_heartbeat = 10;
-constexpr std::uint64_t segment_bytes = 8 << 20;  // a larger batch gets a larger segment
 constexpr const char* replica_stopped = "the replica has stopped";
 
 std::chrono::microseconds tick_interval(const ReplicaOptions& options) {
@@ -51,18 +52,18 @@ std::expected<ReplicaCore::Settings, std::string> to_settings(const ReplicaOptio
   const auto ticks = [&](std::chrono::milliseconds time) {
     return static_cast<std::uint32_t>(time / tick_interval(options));
   };
-  std::random_device device;
   return ReplicaCore::Settings{
-      .log = {.owner = {.cluster = crc32c(options.cluster_name), .member = options.id},
-              .segment_size = segment_bytes,
-              .salt = std::uint64_t{device()} << 32 | device()},
+      .log = to_log_settings(options),
       .initial = options.join ? Configuration{} : *members,
       .timing = {.election_timeout_min = ticks(options.election_timeout),
                  .election_timeout_max = 2 * ticks(options.election_timeout),
                  .heartbeat_interval = ticks_per_heartbeat},
       .request_timeout = ticks(options.request_timeout),
       .membership_timeout = ticks(options.membership_timeout),
-      .entries_per_snapshot = options.entries_per_snapshot};
+      .entries_per_snapshot = options.entries_per_snapshot,
+      .pacing = {.clock = [] { return std::chrono::steady_clock::now().time_since_epoch(); },
+                 .time_slice = std::min<std::chrono::nanoseconds>(tick_interval(options), 5ms),
+                 .max_queue_time = std::chrono::nanoseconds(options.request_timeout) / 20}};
 }
 
 std::expected<void, Error> without_value(const Result& result) {
@@ -77,7 +78,9 @@ class Completion {
  public:
   explicit Completion(Replica::Callback done) : done_(std::move(done)) {}
   Completion(Completion&& other) noexcept : done_(std::exchange(other.done_, nullptr)) {}
-  ~Completion() { complete(std::unexpected(Error{Error::Kind::rejected, replica_stopped})); }
+  ~Completion() {
+    if (done_) complete(permanent_rejection(replica_stopped));
+  }
 
   void complete(Result result) {
     if (done_) std::exchange(done_, nullptr)(std::move(result));
@@ -122,8 +125,9 @@ class Replica::Impl {
   std::atomic<bool> disk_failed_ = false;
   std::optional<DiskThread> disk_;
   std::optional<PeerTransport> transport_;
-  std::map<RequestId, Completion> completions_;
+  std::unordered_map<RequestId, Completion> completions_;
   std::map<ReplicaId, std::string> logged_failures_;
+  std::atomic<bool> running_ = false;  // from start() until the core has stopped
   std::once_flag stop_once_;
 };
 
@@ -154,9 +158,11 @@ std::expected<void, std::string> Replica::Impl::start(const storage::LogOwner& o
   const auto port = transport_->listen(local);
   if (!port) return std::unexpected("cannot listen on " + local + ": " + port.error());
   loop_.post([this] { thread_ = std::this_thread::get_id(); });
+  running_ = true;
   loop_.start({.tick_interval = tick_interval(options_),
                .on_tick = [this] { core_.tick(); },
-               .on_turn = [this] { return turn(); }});
+               .on_turn = [this] { return turn(); },
+               .on_missed_ticks = [this](std::uint64_t count) { core_.missed_ticks(count); }});
   return {};
 }
 
@@ -215,13 +221,14 @@ bool Replica::Impl::turn() {
   for (auto& [id, result] : out.results) {
     completions_.extract(id).mapped().complete(std::move(result));
   }
+  if (core_.stopped() && running_.exchange(false)) running_.notify_all();
   return core_.busy();
 }
 
 // Messages can contain text from the network.
 void Replica::Impl::log(std::string message) const {
   std::ranges::replace_if(message, [](unsigned char c) { return c < ' ' || c > '~'; }, '?');
-  if (options_.log) options_.log(message);
+  if (options_.log) options_.log("replica " + std::to_string(options_.id) + ": " + message);
 }
 
 void Replica::Impl::submit(Request request, Callback done) {
@@ -232,9 +239,8 @@ void Replica::Impl::submit(Request request, Callback done) {
 
 Result Replica::Impl::call(Request request) {
   if (on_own_thread()) {
-    return std::unexpected(Error{Error::Kind::rejected,
-                                 "a blocking call on the replica's own thread would deadlock; "
-                                 "pass a callback instead"});
+    return permanent_rejection(
+        "a blocking call on the replica's own thread would deadlock; pass a callback instead");
   }
   std::promise<Result> promise;
   std::future<Result> future = promise.get_future();
@@ -255,10 +261,12 @@ ReplicaStatus Replica::Impl::status() {
   }
 }
 
-// The loop's last turn fails the pending requests.
+// The loop's last turn fails the requests that arrive until then.
 void Replica::Impl::stop() {
+  ensure(!on_own_thread(), "stop() from another thread than the replica's");
   std::call_once(stop_once_, [this] {
-    loop_.post([this] { core_.stop(replica_stopped); });
+    loop_.post([this] { core_.shut_down(replica_stopped); });
+    running_.wait(true);
     loop_.stop();
     thread_ = std::thread::id();  // a later thread may get the same ID
     transport_.reset();

@@ -9,6 +9,7 @@
 #include <string>
 
 #include "core/move_only_function.h"
+#include "net/recovery.h"
 #include "net/replica_types.h"
 #include "net/state_machine.h"
 
@@ -32,7 +33,15 @@ class Replica {
 
   /// Replicates a command and returns the result of StateMachine::apply().
   Result propose(std::string command);
-  /// Does not block. Commands that are in flight together may be applied in any order.
+  /// Does not block. Commands that are in flight together may be applied in any order. A callback
+  /// that retries must check Error::permanent, or it calls itself forever after stop():
+  ///
+  ///     void send(Replica& replica, std::string command, int retries = 3) {
+  ///       replica.propose(command, [=, &replica](Result result) {
+  ///         if (result || result.error().kind == Error::Kind::unknown) return;
+  ///         if (!result.error().permanent && retries > 0) send(replica, command, retries - 1);
+  ///       });
+  ///     }
   void propose(std::string command, Callback done);
 
   /// Returns the result of StateMachine::query() on a state that includes every command that
@@ -51,7 +60,9 @@ class Replica {
   /// Returns this replica's view of the cluster, without contacting the others.
   ReplicaStatus status();
 
-  /// Fails pending requests, joins the threads, and releases the port and the directory.
+  /// Fails pending requests, joins the threads, and releases the port and the directory. A leader
+  /// first transfers its leadership and finishes the commands in its log, for at most half an
+  /// election timeout.
   void stop();
 
  private:

@@ -1,8 +1,8 @@
 #pragma once
 /// @file
-/// Everything that a Replica decides. It has no threads, sockets or clocks, so a test can run a
-/// whole cluster deterministically. The rules for retries, membership changes and leadership
-/// transfer are those of code/coordination/, which raftd uses too.
+/// Everything that a Replica decides. It has no threads or sockets, and is given its clock, so a
+/// test can run a whole cluster deterministically. The rules for retries, membership changes and
+/// leadership transfer are those of code/coordination/, which raftd uses too.
 
 #include <cstdint>
 #include <expected>
@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "membership/configuration.h"
+#include "net/apply_pacer.h"
 #include "net/replica_message.h"
 #include "net/replica_types.h"
 #include "net/state_machine.h"
@@ -37,6 +38,7 @@ class ReplicaCore {
     std::uint64_t membership_timeout = 0;
     std::uint64_t entries_per_snapshot = 0;
     std::uint32_t entries_kept = Setup{}.entries_kept;
+    Pacing pacing = {};
   };
 
   struct Outputs {
@@ -58,6 +60,8 @@ class ReplicaCore {
   /// Each request gets exactly one result, by its deadline at the latest.
   RequestId submit(Request request);
   void tick();
+  /// The last proceed() took so long that `count` ticks will not be delivered.
+  void missed_ticks(std::uint64_t count);
   /// Returns false if the frame is malformed.
   bool receive(ReplicaId sender, std::string_view frame);
   void completed(const storage::DiskCompletion& completion);
@@ -68,6 +72,9 @@ class ReplicaCore {
   void set_reachable(ReplicaId peer, bool reachable);
   /// Fails all pending and later requests.
   void stop(std::string reason);
+  /// Calls stop() in a later proceed(), after a leader has transferred its leadership.
+  void shut_down(std::string reason);
+  bool stopped() const;
 
   Outputs proceed();
   /// Whether proceed() has more to do without further input.

@@ -1,15 +1,15 @@
 #pragma once
 /// @file
-/// The state of a ReplicaCore. It takes long to compile, so only replica_core.cpp includes it.
+/// The state of a ReplicaCore. It takes long to compile, so only replica_core.cpp and
+/// replica_requests.cpp include it.
 
 #include <cstdint>
-#include <map>
+#include <deque>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "availability/available_node.h"
 #include "coordination/change_queue.h"
@@ -17,7 +17,11 @@
 #include "coordination/forwarding.h"
 #include "coordination/no_op_on_demand.h"
 #include "core/random.h"
+#include "net/apply_pacer.h"
+#include "net/graceful_stop.h"
+#include "net/id_table.h"
 #include "net/machine_adapter.h"
+#include "net/peer_addresses.h"
 #include "net/pending_requests.h"
 #include "net/replica_core.h"
 #include "net/replica_membership.h"
@@ -29,14 +33,16 @@ namespace raft::net {
 class ReplicaCore::Impl final : public coordination::LocalServer {
  public:
   using RaftNode = With<AvailableNode, coordination::NoOpOnDemand>::type;
-  using RaftServer = Server<RaftNode, MachineAdapter>;
-  using Introductions = std::vector<std::pair<ReplicaId, std::string>>;
+  using RaftServer = Server<RaftNode, MachineAdapter, ApplyPacer>;
 
   // A response to an attempt from before a restart must not match a new one.
   Impl(Settings settings, RaftServer server)
       : settings_(std::move(settings)),
         server_(std::move(server)),
-        last_sequence_(stirred(settings_.log.salt)) {}
+        attempts_(AttemptTag{stirred(settings_.log.salt)}.sequence() / 2) {
+    server_.machine().defer_queries();
+    server_.onlooker().configure(settings_.pacing);
+  }
 
   ServerId slot() const override { return slot_of(self()); }
   const Timing& timing() const override { return settings_.timing; }
@@ -87,21 +93,27 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
   };
 
   const RaftNode& node() const { return server_.node(); }
+  const ApplyPacer& pacer() const { return server_.onlooker(); }
   ReplicaId self() const { return settings_.log.owner.member; }
   const Configuration& committed_configuration() const;
   ReplicaId leader() const;
   bool is_removed(ReplicaId id) const;
   void note_contact(ReplicaId id);
   ServerSet slots_to_dial() const;
+  ServerSet connected_slots() const;
 
   RequestId accept(Request request, std::optional<PendingRequests::Origin> origin);
   bool receive_raft(ReplicaId sender, std::string_view datagram);
   void receive_forwarded(ReplicaId sender, ForwardFrame frame);
   void receive_response(ReplicaId sender, const ResponseFrame& response);
   void advance();
+  std::uint64_t room_for_commands() const;
+  void start_attempts();
   void attempt(RequestId id);
+  InFlight* find_attempt(std::uint64_t tag);
   RequestId end_attempt(std::uint64_t tag);
   void handle_reply(Reply& reply);
+  void run_queries();
   void review_attempts();
   bool review(InFlight& in_flight);
   void settle_change();
@@ -117,8 +129,9 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
   Term applied_term_;
   std::optional<std::string> stopped_;
 
-  std::uint64_t last_sequence_;
-  std::map<std::uint64_t, InFlight> attempts_;  // by AttemptTag, which is also the server's ticket
+  IdTable<InFlight> attempts_;  // by the sequence in their AttemptTag, which is the server's ticket
+  std::uint64_t room_ = 0;      // for commands in the log, in this turn
+  std::deque<RequestId> queries_;  // reads for which the state is recent enough
   bool review_due_ = false;
   Term led_term_;  // the latest one in which this run was the leader
   coordination::DuplicateFilter<> duplicates_;
@@ -126,6 +139,8 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
   coordination::PeerProbe probe_{*this, 0};
   coordination::SuccessorSearch successor_{*this, probe_};
   coordination::ChangeQueue change_queue_{*this, probe_, successor_};
+  GracefulStop graceful_stop_{*this, successor_};
+  std::string stop_reason_;
   struct StartedChange {
     std::uint64_t tag = 0;
     LogIndex previous_configuration = {};
@@ -133,15 +148,9 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
   std::optional<StartedChange> change_;  // the latest one that this replica has started
 
   std::set<ReplicaId> reachable_ = {self()};
-  // Oldest first. Two can share a slot, because a replica runs before its addition commits.
-  Introductions introduced_;
+  PeerAddresses addresses_;
   std::uint64_t dial_removed_until_ = 0;  // a tick
-  struct PeerInputs {
-    Roster roster;
-    ServerSet slots;
-    Introductions introduced;
-  } peer_inputs_;         // as of the last Outputs::peers
-  ReplicaId leader_ = 0;  // the sender that the node last took for the leader
+  ReplicaId leader_ = 0;                  // the sender that the node last took for the leader
   // The connection to it has failed since its last heartbeat, so it may have restarted.
   bool leader_in_doubt_ = false;
   ReplicaId reported_leader_ = 0;

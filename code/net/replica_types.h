@@ -11,6 +11,8 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <tuple>
+#include <type_traits>
 
 #include "net/tls.h"
 
@@ -60,7 +62,8 @@ struct ReplicaOptions {
   /// the size of the previous snapshot. 0 turns off both triggers.
   std::uint64_t entries_per_snapshot = 10'000;
 
-  /// Receives leader changes and connection errors, on the replica's thread. Empty: discard them.
+  /// Receives leader changes and connection errors, on the replica's thread. Each line starts with
+  /// the replica's ID. Empty: discard them.
   std::function<void(std::string_view)> log = log_to_stderr;
 };
 
@@ -68,14 +71,32 @@ struct ReplicaOptions {
 struct Error {
   /// Whether the request can have taken effect.
   enum class Kind : std::uint8_t {
-    rejected,  ///< The request had no effect and never will. It is safe to retry.
+    rejected,  ///< The request had no effect and never will. It cannot be applied twice.
     unknown,   ///< The request may have taken effect, or may still. A retry can apply it twice.
   };
 
   Kind kind = Kind::rejected;  ///< Tells you whether a retry is safe.
   std::string message = {};    ///< The cause, for people to read.
+  /// The request was rejected, and repeating it at this replica is pointless: the replica has
+  /// stopped or was removed, or the request is invalid.
+  bool permanent = false;
 
-  friend bool operator==(const Error&, const Error&) = default;
+  /// Compares `kind` and `message`.
+  friend bool operator==(const Error& a, const Error& b) {
+    return a.kind == b.kind && a.message == b.message;
+  }
+
+  /// @cond
+  // A structured binding has two names: auto [kind, message] = error.
+  template <std::size_t index>
+  auto& get() {
+    return std::get<index>(std::tie(kind, message));
+  }
+  template <std::size_t index>
+  const auto& get() const {
+    return std::get<index>(std::tie(kind, message));
+  }
+  /// @endcond
 };
 
 /// The state machine's result, or an error.
@@ -92,3 +113,11 @@ struct ReplicaStatus {
 };
 
 }  // namespace raft::net
+
+/// @cond
+template <>
+struct std::tuple_size<raft::net::Error> : std::integral_constant<std::size_t, 2> {};
+template <std::size_t index>
+struct std::tuple_element<index, raft::net::Error>
+    : std::tuple_element<index, std::tuple<raft::net::Error::Kind, std::string>> {};
+/// @endcond

@@ -8,8 +8,8 @@
 namespace raft::net {
 
 /// The replicated state. The replica calls one method at a time, so none needs a lock. The methods
-/// must not throw, and should return well within the election timeout, because they run on the
-/// thread that sends heartbeats.
+/// must not throw. Each call should return well within the election timeout, because the same
+/// thread sends heartbeats between calls.
 class StateMachine {
  public:
   /// Stop the replica before you destroy its state machine.

@@ -411,6 +411,19 @@ TEST(ReplicaCore, does_not_count_on_a_member_whose_disk_hangs_while_the_cluster_
   }
 }
 
+TEST(ReplicaCore, tells_permanent_rejections_from_temporary_ones_at_any_replica) {
+  Cluster cluster;
+  const ReplicaId leader = cluster.leader();
+  const ReplicaId follower = leader % 3 + 1;
+  for (const ReplicaId at : {leader, follower}) {
+    EXPECT_TRUE(cluster.call(at, {add_member, 4, "no port"}).error().permanent);
+    EXPECT_FALSE(cluster.call(at, add(4)).error().permanent);  // it is not running yet
+  }
+  ASSERT_TRUE(cluster.call(leader, remove(follower)));
+  cluster.run(10);
+  EXPECT_TRUE(cluster.call(follower, command("x")).error().permanent);
+}
+
 TEST(ReplicaCore, rejects_requests_beyond_its_limits) {
   Cluster cluster;
   EXPECT_THAT(rejection(cluster.call(1, command(std::string(max_command_bytes + 1, 'x')))),

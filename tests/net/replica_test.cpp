@@ -13,6 +13,8 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <thread>
+#include <type_traits>
 
 #include "net/fixtures.h"
 #include "net/peer_transport.h"
@@ -203,6 +205,76 @@ TEST_F(Replicas, complete_every_request_when_they_stop) {
   EXPECT_EQ(pending, expected);
   EXPECT_EQ(replica.propose("y"), expected);
   EXPECT_TRUE(replica.status().stopped);
+}
+
+// The retry that replica.h shows, with a counter.
+void send(Replica& replica, std::atomic<int>& attempts, int retries = 3) {
+  ++attempts;
+  replica.propose("x", [=, &replica, &attempts](Result result) {
+    if (result || result.error().kind == Error::Kind::unknown) return;
+    if (!result.error().permanent && retries > 0) send(replica, attempts, retries - 1);
+  });
+}
+
+TEST_F(Replicas, mark_the_rejections_that_a_retry_cannot_overcome) {
+  ReplicaOptions hasty = options(1, 3);
+  hasty.request_timeout = 2ms;
+  Replica& replica = start(hasty);
+  EXPECT_FALSE(replica.propose("without a leader").error().permanent);
+  EXPECT_TRUE(replica.propose(std::string(max_command_bytes + 1, 'x')).error().permanent);
+  std::atomic<int> attempts = 0;
+  send(replica, attempts);
+  EXPECT_TRUE(fixtures::eventually([&] { return attempts == 4; }));
+  replica.stop();
+  send(replica, attempts);
+  EXPECT_EQ(attempts, 5);
+
+  auto [kind, message] = replica.read("").error();
+  static_assert(std::is_same_v<decltype(message), std::string>);
+  EXPECT_EQ((Error{kind, message}), replica.read("").error());
+}
+
+TEST_F(Replicas, hand_over_the_leadership_when_they_stop) {
+  std::atomic<bool> named = false;
+  ReplicaOptions first = options(1, 1);
+  first.election_timeout = 1s;
+  first.log = [&](std::string_view line) { named = named || line.starts_with("replica 1: "); };
+  start(first);
+  for (const ReplicaId id : {2U, 3U}) {
+    ReplicaOptions joining = options(id, 1);
+    joining.election_timeout = 1h;  // so that only a transfer can make it the leader
+    start(joining);
+    ASSERT_TRUE(fixtures::eventually(
+        [&] { return replicas[1]->add_member(id, addresses[id]).has_value(); }));
+  }
+  ASSERT_TRUE(write(*replicas[2], "before"));
+  replicas.erase(1);
+  EXPECT_EQ(replicas[3]->propose("after"), "after");
+  EXPECT_TRUE(named);
+}
+
+TEST_F(Replicas, time_out_a_read_while_they_apply_a_backlog) {
+  // Without a way back into the event loop, it would apply all of its log before the timeout.
+  struct Slow : Register {
+    std::atomic<bool> hurry = false;
+    std::string apply(std::string_view /*command*/) override {
+      if (!hurry) std::this_thread::sleep_for(50ms);
+      return "";
+    }
+  } slow;
+  ReplicaOptions alone = options(1, 1);
+  alone.entries_per_snapshot = 0;
+  Replica& filled = start(alone);
+  for (int i = 0; i < 1000; ++i) filled.propose("x", [](const Result&) {});
+  ASSERT_TRUE(write(filled, "last"));
+  replicas.clear();
+
+  alone.request_timeout = 200ms;
+  const auto replica = Replica::start(alone, slow).value();
+  ASSERT_TRUE(fixtures::eventually([&] { return replica->status().applied_index > 1; }));
+  EXPECT_THAT(replica->read("").error().message, HasSubstr("applying earlier commands"));
+  EXPECT_LT(replica->status().applied_index, 1000U);
+  slow.hurry = true;
 }
 
 TEST_F(Replicas, reject_a_blocking_call_from_a_callback) {

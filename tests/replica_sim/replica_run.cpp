@@ -29,6 +29,9 @@ constexpr Millis max_message_delay{3100};
 constexpr Millis certainly_down{1500};  // no probe can have reached a replica since
 constexpr Millis max_hand_over{300};    // half of the shortest election timeout
 
+// Every second seed has state machines that take time. These limits let a few commands reach them.
+const net::Pacing tight_pacing{.max_queue_time = Millis(20), .max_backlog_entries = 3};
+
 bool is_rejected(const net::Result& result) {
   return !result && result.error().kind == net::Error::Kind::rejected;
 }
@@ -41,7 +44,10 @@ std::string describe(const net::Result& result) {
 class Run {
  public:
   Run(const member_sim::Plan& plan, member_sim::Report& report)
-      : plan_(plan), report_(report), cluster_(plan.cluster, report), dice_(plan.seed) {
+      : plan_(plan),
+        report_(report),
+        cluster_(plan.cluster, report, Millis(plan.seed % 2 * (plan.seed % 30)), tight_pacing),
+        dice_(plan.seed) {
     for (const Machine* const founder : cluster_.machines()) added_.insert(founder->id);
     cluster_.turn_ended = [this](Replica& replica, const net::Members& before) {
       if (replica.members() != before) members_changed(replica, before);

@@ -17,15 +17,16 @@ std::string first_address(net::ReplicaId id) { return fmt::format("replica-{}:70
 // Its snapshot has all commands, so that the check of each position covers snapshots too.
 class SimulatedReplicas::Store final : public net::StateMachine {
  public:
-  Store(SimulatedReplicas& cluster, const Replica& replica)
-      : cluster_(cluster), replica_(replica) {}
+  Store(SimulatedReplicas& cluster, Replica& replica) : cluster_(cluster), replica_(replica) {}
 
   std::string apply(std::string_view command) override {
-    cluster_.check_applied(applied_++, command);
-    commands_.append(command).push_back('\n');
-    return values_.apply(command.substr(command.find(' ') + 1));
+    take_time();
+    return execute(command);
   }
-  std::string query(std::string_view key) const override { return values_.get(key); }
+  std::string query(std::string_view key) const override {
+    take_time();
+    return values_.get(key);
+  }
   std::string snapshot() const override { return commands_; }
   bool restore(std::string_view snapshot) override {
     if (replica_.running) ++cluster_.findings().coverage["snapshots installed"];
@@ -33,14 +34,24 @@ class SimulatedReplicas::Store final : public net::StateMachine {
     commands_.clear();
     applied_ = 0;
     for (const auto line : std::views::split(snapshot, '\n')) {
-      if (!line.empty()) apply(std::string_view(line));
+      if (!line.empty()) execute(std::string_view(line));
     }
     return true;
   }
 
  private:
+  void take_time() const {
+    const Millis most = replica_.max_call_time;
+    if (most > Millis(0)) replica_.turn_time += cluster_.between((most + Millis(1)) / 2, most);
+  }
+  std::string execute(std::string_view command) {
+    cluster_.check_applied(applied_++, command);
+    commands_.append(command).push_back('\n');
+    return values_.apply(command.substr(command.find(' ') + 1));
+  }
+
   SimulatedReplicas& cluster_;
-  const Replica& replica_;
+  Replica& replica_;
   KeyValueStore values_;
   std::string commands_;
   std::size_t applied_ = 0;
@@ -53,7 +64,7 @@ void SimulatedReplicas::check_applied(std::size_t position, std::string_view com
                            fmt::format("Command {} is '{}' at one replica and '{}' at another.",
                                        position + 1, log_[position], command));
   }
-  if (std::ranges::count(log_, command) > 0) {
+  if (!applied_.emplace(command).second) {
     findings().fail(now(), Guarantee::exactly_once,
                     fmt::format("'{}' was applied twice.", command));
   }
@@ -61,8 +72,9 @@ void SimulatedReplicas::check_applied(std::size_t position, std::string_view com
 }
 
 SimulatedReplicas::SimulatedReplicas(const member_sim::ClusterSettings& settings,
-                                     member_sim::Report& report)
-    : Environment(settings, report, {}) {
+                                     member_sim::Report& report, Millis max_call_time,
+                                     net::Pacing pacing)
+    : Environment(settings, report, {}), max_call_time_(max_call_time), pacing_(std::move(pacing)) {
   net::Members founders;
   for (net::ReplicaId id = 1; id <= settings.members; ++id) founders[id] = first_address(id);
   for (const auto& [id, address] : founders) create(id, net::to_configuration(founders).value());
@@ -75,6 +87,7 @@ Replica& SimulatedReplicas::create(net::ReplicaId id, Configuration initial) {
   replica.server = net::slot_of(id);
   replica.url = first_address(id);
   replica.initial = std::move(initial);
+  replica.max_call_time = max_call_time_;
   add(replica);
   start(replica);
   return replica;
@@ -104,6 +117,8 @@ bool SimulatedReplicas::boot(Machine& machine) {
   const member::Settings& shared = settings().member;
   const std::uint64_t salt = stirred(stirred(settings().seed) + replica.id) + replica.incarnation;
   replica.state = std::make_unique<Store>(*this, replica);
+  net::Pacing pacing = pacing_;
+  pacing.clock = [this, &replica] { return now() + replica.turn_time; };
   auto core = net::ReplicaCore::start(
       {.log = {.owner = {1, replica.id}, .segment_size = shared.log.segment_size, .salt = salt},
        .initial = replica.initial,
@@ -111,7 +126,8 @@ bool SimulatedReplicas::boot(Machine& machine) {
        .request_timeout = shared.request_timeout,
        .membership_timeout = 2 * shared.request_timeout,
        .entries_per_snapshot = shared.raft.entries_per_snapshot,
-       .entries_kept = shared.raft.entries_kept},
+       .entries_kept = shared.raft.entries_kept,
+       .pacing = std::move(pacing)},
       *replica.state, replica.disk);
   if (!core) {
     findings().fail(now(), Guarantee::recovery, replica.name + " cannot start: " + core.error());
@@ -123,7 +139,8 @@ bool SimulatedReplicas::boot(Machine& machine) {
 }
 
 void SimulatedReplicas::shut_down(Machine& machine) {
-  post(machine, machine.incarnation, [&machine] { replica_of(machine).core->stop("stopped"); });
+  post(machine, machine.incarnation,
+       [&machine] { replica_of(machine).core->shut_down("stopped"); });
 }
 
 void SimulatedReplicas::kill(Machine& machine) {
@@ -151,7 +168,23 @@ void SimulatedReplicas::take_turn(Machine& machine) {
   for (auto& [request, done] : std::exchange(replica.unsubmitted, {})) {
     replica.callbacks.emplace(replica.core->submit(std::move(request)), std::move(done));
   }
-  const net::ReplicaCore::Outputs out = replica.core->proceed();
+  net::ReplicaCore::Outputs out = replica.core->proceed();
+  const Millis taken = std::exchange(replica.turn_time, {});
+  if (taken == Millis(0)) return end_turn(replica, out);
+
+  // The thread is blocked until then. Afterwards it gets one of the ticks that have come due.
+  replica.longest_turn = std::max(replica.longest_turn, taken);
+  replica.paused_until = now() + taken;
+  const auto ticks = replica.paused_until / settings().member.tick - now() / settings().member.tick;
+  after(taken, [this, &replica, ticks, incarnation = replica.incarnation, out = std::move(out)] {
+    if (replica.incarnation != incarnation) return;
+    end_turn(replica, out);
+    if (ticks > 1) replica.core->missed_ticks(static_cast<std::uint64_t>(ticks - 1));
+    if (ticks > 0) post(replica, incarnation, [this, &replica] { tick(replica); });
+  });
+}
+
+void SimulatedReplicas::end_turn(Replica& replica, const net::ReplicaCore::Outputs& out) {
   if (out.peers) {
     Routes routes;
     for (const auto& [id, address] : *out.peers) routes[id] = {address};

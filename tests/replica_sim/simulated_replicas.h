@@ -8,6 +8,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -32,6 +33,10 @@ struct Replica : Machine {
   std::map<net::RequestId, Callback> callbacks = {};
   std::map<net::ReplicaId, std::uint64_t> dialed = {};  ///< the peer's incarnation, or 0
 
+  Millis max_call_time{0};  ///< each apply() and query() takes from half of this to all of it
+  Millis turn_time{0};      ///< of the calls in the current turn
+  Millis longest_turn{0};
+
   bool leads() const { return core && core->status().leader == id; }
   net::Members members() const { return core ? core->status().members : net::Members{}; }
 };
@@ -40,7 +45,9 @@ struct Replica : Machine {
 /// store, and a query is a key. The run fails if replicas apply different commands, or one twice.
 class SimulatedReplicas final : public member_sim::Environment {
  public:
-  SimulatedReplicas(const member_sim::ClusterSettings& settings, member_sim::Report& report);
+  /// The replicas start with `max_call_time`, and with `pacing` but for its clock.
+  SimulatedReplicas(const member_sim::ClusterSettings& settings, member_sim::Report& report,
+                    Millis max_call_time = {}, net::Pacing pacing = {});
 
   /// Called after each turn of a replica, with its members before that turn.
   std::function<void(Replica&, const net::Members& before)> turn_ended;
@@ -67,13 +74,17 @@ class SimulatedReplicas final : public member_sim::Environment {
   void tick(Machine& machine) override;
   void disk_completed(Machine& machine, const storage::DiskCompletion& completion) override;
   void take_turn(Machine& machine) override;
+  void end_turn(Replica& replica, const net::ReplicaCore::Outputs& out);
   void update_connections(Replica& replica);
   void send(Replica& from, net::ReplicaId to_id, const std::string& frame);
   void check_applied(std::size_t position, std::string_view command);
 
+  Millis max_call_time_;
+  net::Pacing pacing_;
   std::deque<Replica> replicas_;
   std::map<net::ReplicaId, net::Members> members_;  // of each replica, after its last turn
   std::vector<std::string> log_;
+  std::set<std::string> applied_;  // the same commands
 };
 
 }  // namespace raft::replica_sim

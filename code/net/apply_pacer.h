@@ -1,0 +1,66 @@
+#pragma once
+/// @file
+/// Keeps a slow state machine from blocking a replica's thread or filling its memory.
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "compaction/log_bytes.h"
+#include "core/log.h"
+#include "net/machine_adapter.h"
+#include "server/onlooker.h"
+
+namespace raft::net {
+
+/// The limits on the time and the memory that a state machine's work may take.
+struct Pacing {
+  /// A monotonic clock. The default stands still, so calls seem to take no time.
+  std::function<std::chrono::nanoseconds()> clock = [] { return std::chrono::nanoseconds(0); };
+  /// A turn applies commands for this long, and then runs queries for as long.
+  std::chrono::nanoseconds time_slice = std::chrono::milliseconds(5);
+  /// A leader appends only as many commands as its state machine can apply in this time.
+  std::chrono::nanoseconds max_queue_time = std::chrono::milliseconds(250);
+  /// A replica accepts no entries while this many are committed and not applied.
+  std::uint64_t max_backlog_entries = 65'536;
+  /// The same limit in bytes.
+  std::uint64_t max_backlog_bytes = std::uint64_t{256} << 20;
+};
+
+/// The Server's hook for applying entries (server/apply_hook.h). Not thread-safe.
+class ApplyPacer : public NoOnlooker {
+ public:
+  void configure(Pacing pacing) { pacing_ = std::move(pacing); }
+
+  /// Call these before and after each Server::proceed().
+  void begin_turn();
+  void end_turn(const Log& log, LogIndex applied, LogIndex committed);
+
+  /// False once the turn's time slice is used up.
+  bool can_apply(const Entry& entry, const MachineAdapter& machine);
+  std::optional<std::string> apply(const Entry& entry, MachineAdapter& machine);
+
+  /// Whether the last turn left entries that it could have applied.
+  bool behind() const { return behind_; }
+  /// Whether the entries that wait to be applied have reached a limit on memory.
+  bool full() const { return full_; }
+  /// How many commands a leader may append after this many entries that it has not applied.
+  std::uint64_t room(std::uint64_t unapplied) const;
+
+ private:
+  Pacing pacing_;
+  std::optional<std::chrono::nanoseconds> slice_start_;
+  std::chrono::nanoseconds now_{0};  // after the latest command
+  bool behind_ = false;
+  bool full_ = false;
+  LogBytes backlog_;
+
+  // Their ratio is a moving average of a command's time.
+  std::chrono::nanoseconds measured_time_{0};
+  std::int64_t measured_commands_ = 0;
+};
+
+}  // namespace raft::net

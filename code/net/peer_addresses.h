@@ -1,0 +1,37 @@
+#pragma once
+/// @file
+/// Decides at which addresses a replica dials its peers.
+
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/roster.h"
+#include "core/server_set.h"
+#include "net/replica_types.h"
+
+namespace raft::net {
+
+/// Combines the addresses in the log with those that peers send when they connect.
+class PeerAddresses {
+ public:
+  void introduce(ReplicaId peer, std::string address);
+  /// Returns the peers to dial, or nothing if no input has changed since the last call.
+  /// @param slots      the ones to dial among those of `latest`
+  /// @param committed  the roster of a configuration that is known to be committed
+  std::optional<Members> update(const Roster& latest, ServerSet slots, const Roster& committed);
+
+ private:
+  using Introductions = std::vector<std::pair<ReplicaId, std::string>>;
+
+  // Oldest first. Two can share a slot, because a replica runs before its addition commits.
+  Introductions introduced_;
+  struct Inputs {
+    Roster roster;
+    ServerSet slots;
+    Introductions introduced;
+  } last_;
+};
+
+}  // namespace raft::net
