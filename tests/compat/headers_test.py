@@ -22,6 +22,8 @@ REPLACED = {f"code/service/{name}.h" for name in """
     queue_call reading stream watch_desk watch_service""".split()}
 # These replaced private functions of gRPC inside raftd, and were in no library either.
 REPLACED |= {"code/service/rpc/callback_threads.h", "code/service/tls/tls_endpoint.h"}
+# The same goes for --mine's comparison of whole runs, which a comparison of single steps replaces.
+REPLACED |= {"code/cli/console/demo_comparison.h", "code/cli/mine/divergence.h"}
 
 
 def headers(release: str) -> list[str]:

@@ -27,6 +27,9 @@ class Scenarios(ProgramTest):
     def test_the_diagrams_of_0fa40405_pass(self) -> None:
         self.check_diagrams("0fa40405")
 
+    def test_the_diagrams_of_4a6eadc0_pass(self) -> None:
+        self.check_diagrams("4a6eadc0")
+
     def check_diagrams(self, release: str) -> None:
         subprocess.run(["tar", "-xJf", HERE / release / "diagrams.tar.xz"], cwd=self.folder,
                        check=True)

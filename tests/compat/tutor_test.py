@@ -193,6 +193,14 @@ class Release0fa40405(TutorTest):
         self.check_saved_programs(programs)
 
 
+class Release4a6eadc0(TutorTest):
+    """Its archive has the one exercise whose files it changed."""
+
+    def test_a_saved_program_keeps_its_number_and_all_its_files(self) -> None:
+        subprocess.run(["tar", "-xJf", HERE / "4a6eadc0/my.tar.xz"], cwd=self.folder, check=True)
+        self.check_saved_programs([self.folder / "my/14-testing/03-leader-completeness"])
+
+
 def number(exercise: Path) -> str:
     return f"{int(exercise.parent.name[:2])}.{int(exercise.name[:2])}"
 

@@ -2,7 +2,11 @@
 // library. Each input line is "add", "get" or "leader", and gets one line of output.
 //
 //     replica DIRECTORY ID HOST:PORT...
+//
+// The environment variable ELECTION_TIMEOUT replaces the default election timeout, in seconds.
 
+#include <chrono>
+#include <cstdlib>
 #include <iostream>
 #include <string>
 #include <string_view>
@@ -39,6 +43,10 @@ int main(int argc, char** argv) {
   options.id = std::stoul(argv[2]);
   for (int i = 3; i < argc; ++i) options.members.emplace(i - 2, argv[i]);
   options.entries_per_snapshot = 100;
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): there is no other thread yet
+  if (const char* seconds = std::getenv("ELECTION_TIMEOUT")) {
+    options.election_timeout = std::chrono::seconds(std::stoi(seconds));
+  }
 
   Counter counter;
   const auto started = raft::net::Replica::start(options, counter);

@@ -5,6 +5,7 @@
 Both programs are ../programs/replica_5fd52e7f.cpp.
 """
 
+import os
 import subprocess
 import sys
 import tempfile
@@ -18,6 +19,7 @@ from cluster import free_ports  # noqa: E402
 from load import DEADLINE, WRITES_WHILE_DOWN, Load  # noqa: E402
 
 NEW, OLD = (Path(path).resolve() for path in sys.argv[1:3])
+NEVER = 3600  # an election timeout that outlasts the test, in seconds
 
 
 class Replica:
@@ -27,10 +29,12 @@ class Replica:
         self.lock = threading.Lock()
         self.process = None
 
-    def start(self, program):
+    def start(self, program, election_timeout):
+        environment = {**os.environ, "ELECTION_TIMEOUT": str(election_timeout)}
         with self.lock:
             self.process = subprocess.Popen([program, *self.arguments], stdin=subprocess.PIPE,
-                                            stdout=subprocess.PIPE, encoding="utf-8")
+                                            stdout=subprocess.PIPE, encoding="utf-8",
+                                            env=environment)
 
     def stop(self):
         """Ends its input, and returns its exit code."""
@@ -49,36 +53,52 @@ class Replica:
 
 
 class RollingUpgrade(unittest.TestCase):
-    def setUp(self):
+    def start(self, programs, election_timeouts):
         folder = self.enterContext(tempfile.TemporaryDirectory())
         addresses = [f"127.0.0.1:{port}" for port in free_ports(3)]
         self.replicas = [Replica(folder, number, addresses) for number in (1, 2, 3)]
-        for replica in self.replicas:
-            replica.start(OLD)
+        for replica, program, timeout in zip(self.replicas, programs, election_timeouts):
+            replica.start(program, timeout)
             self.addCleanup(replica.stop)
         self.results = []
         self.load = Load(self.replicas, self.add)
         self.addCleanup(self.load.stop)
+        self.load.wait_for_writes(self.replicas, 20)
 
     def add(self, replica, _name):
         result = replica.call("add")
         self.results.append(result)
         return result.isdigit()
 
-    def replace(self, replica, program):
+    def replace(self, replica, program, election_timeout=1):
         self.assertEqual(replica.stop(), 0)
         others = [other for other in self.replicas if other is not replica]
         self.load.wait_for_writes(others, WRITES_WHILE_DOWN)
-        replica.start(program)
+        replica.start(program, election_timeout)
         self.load.wait_for_writes(self.replicas, 20)
 
     def test_upgrade_and_rollback(self):
-        self.load.wait_for_writes(self.replicas, 20)
+        self.start([OLD, OLD, OLD], [1, 1, 1])
         for program in (NEW, OLD):
             # The leader goes last, so it serves followers of the other version.
             leader = self.replicas[0].call("leader")
             for replica in sorted(self.replicas, key=lambda replica: replica.name == leader):
                 self.replace(replica, program)
+        self.check_counts()
+
+    def test_a_stopping_leader_hands_over_to_an_old_follower(self):
+        self.check_handover([NEW, OLD, OLD])
+
+    def test_a_stopping_leader_hands_over_to_followers_of_both_versions(self):
+        self.check_handover([NEW, NEW, OLD])
+
+    def check_handover(self, programs):
+        """Only the first replica can time out, so writes resume only if it hands over."""
+        self.start(programs, [5, NEVER, NEVER])  # a busy machine must not depose it
+        self.replace(self.replicas[0], NEW, NEVER)
+        self.check_counts()
+
+    def check_counts(self):
         self.load.stop()
         print(self.load.summary())
 
