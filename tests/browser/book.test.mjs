@@ -376,6 +376,19 @@ inBook('a figure is cited by its number', membership, {}, async (page) => {
   assert.equal(await cited.innerText(), await number.innerText());
 });
 
+for (const [old, hash, now] of [
+  ['moving-members', '', 'operations/replacing-a-member.html#moving-members-to-new-addresses'],
+  ['index', '#production-checklist', 'service.html#production-checklist'],
+]) {
+  inBook(`the old address ${old}.html${hash} leads to its section`, 'search.html', {},
+    async (page) => {
+      const address = pathToFileURL(join(book, `docs/operations/${old}.html`)).href + hash;
+      await page.goto(address, { waitUntil: 'commit' });
+      await page.waitForURL(`**/docs/${now}`);
+      await page.locator('section:target').waitFor();
+    });
+}
+
 const pages = ['docs/index', 'docs/preface', 'docs/glossary', 'docs/clauses',
   'docs/exercises', 'docs/reference/election', 'docs/scenario-language', 'docs/architecture',
   'docs/service', 'docs/operations/limits', 'docs/operations/monitoring',
