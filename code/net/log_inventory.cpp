@@ -8,6 +8,7 @@
 #include "net/small_file.h"
 #include "storage/encoding.h"
 #include "storage/log_reader.h"
+#include "storage/whole_file.h"
 
 namespace raft::net {
 namespace {
@@ -17,8 +18,8 @@ constexpr std::uint32_t inventory_version = 1;
 }  // namespace
 
 std::expected<std::optional<LogInventory>, std::string> read_log_inventory(
-    const storage::FileDisk& root) {
-  const auto file = read_small_file(inventory_file, root);
+    const storage::DiskReader& root) {
+  const auto file = storage::read_whole_file(inventory_file, root);
   if (!file) return std::unexpected(file.error());
   const std::optional<std::string>& bytes = *file;
   if (!bytes) return std::nullopt;
@@ -58,15 +59,29 @@ std::expected<void, std::string> write_log_inventory(const LogInventory& invento
   return replace_small_file(inventory_file, checksum + rest, root);
 }
 
+std::expected<std::unique_ptr<storage::DiskReader>, std::string> open_subdirectory(
+    const std::string& path, const storage::FileDisk& root, const std::string& name) {
+  const auto names = root.list();
+  if (!names) return std::unexpected(names.error().text);
+  if (std::ranges::count(*names, name) == 0) return nullptr;
+  auto disk = storage::FileDisk::open_to_read(path + "/" + name);
+  if (!disk) return std::unexpected(disk.error().text);
+  return std::make_unique<storage::FileDisk>(*std::move(disk));
+}
+
 std::expected<LogDirectory, std::string> inspect_log(const std::string& path,
                                                      const storage::FileDisk& root,
                                                      const std::string& name) {
-  const auto names = root.list();
-  if (!names) return std::unexpected(names.error().text);
-  LogDirectory log{.name = name, .exists = std::ranges::count(*names, name) != 0};
-  if (!log.exists) return log;
-  const auto disk = storage::FileDisk::open_to_read(path + "/" + name);
-  if (!disk) return std::unexpected(disk.error().text);
+  const auto disk = open_subdirectory(path, root, name);
+  if (!disk) return std::unexpected(disk.error());
+  return inspect_log(path, disk->get(), name);
+}
+
+std::expected<LogDirectory, std::string> inspect_log(const std::string& path,
+                                                     const storage::DiskReader* disk,
+                                                     const std::string& name) {
+  LogDirectory log{.name = name, .exists = disk != nullptr};
+  if (disk == nullptr) return log;
   const auto files = disk->list();
   if (!files) return std::unexpected(files.error().text);
   const auto manifest = storage::read_manifest(*disk);

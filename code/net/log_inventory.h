@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <expected>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -32,7 +33,7 @@ struct LogInventory {
 
 /// @return none if there is no such file; an error with a remedy if it is unreadable or corrupt
 std::expected<std::optional<LogInventory>, std::string> read_log_inventory(
-    const storage::FileDisk& root);
+    const storage::DiskReader& root);
 /// Replaces the file atomically. It is durable when this returns.
 std::expected<void, std::string> write_log_inventory(const LogInventory& inventory,
                                                      storage::FileDisk& root);
@@ -48,9 +49,18 @@ struct LogDirectory {
   storage::BatchEnd synced() const { return manifest ? manifest->synced : storage::BatchEnd{}; }
 };
 
+/// Opens the subdirectory `name` of `root`, which is open at `path`, for reading. Null if there is
+/// no such subdirectory.
+std::expected<std::unique_ptr<storage::DiskReader>, std::string> open_subdirectory(
+    const std::string& path, const storage::FileDisk& root, const std::string& name);
+
 /// Reads the subdirectory `name` of `root`, which is open at `path`. Changes nothing.
 std::expected<LogDirectory, std::string> inspect_log(const std::string& path,
                                                      const storage::FileDisk& root,
+                                                     const std::string& name);
+/// The same for a subdirectory that is open as `disk`, which is null if it is missing.
+std::expected<LogDirectory, std::string> inspect_log(const std::string& path,
+                                                     const storage::DiskReader* disk,
                                                      const std::string& name);
 
 /// A file that is missing or does not match the others.

@@ -1,21 +1,20 @@
 #pragma once
 /// @file
-/// A replica's directory: the files `replica` and `inventory` (net/log_inventory.h), and the
-/// subdirectory `log`.
-///
-///     replica := checksum:u32 version:u8 cluster:u64 id:u64 initial_configuration:byte*
-///
-/// The initial configuration is not in the log. Storing it keeps a restart with different options
-/// from changing the quorum.
+/// A replica's directory on real files. net/replica_files.h describes its contents.
 
 #include <expected>
 #include <string>
 
 #include "membership/configuration.h"
+#include "net/replica_types.h"
 #include "storage/file_disk.h"
 #include "storage/segment.h"
+#include "storage/write_ahead_log.h"
 
 namespace raft::net {
+
+/// The log's owner and segment size, with a random salt.
+storage::LogSettings to_log_settings(const ReplicaOptions& options);
 
 struct ReplicaDirectory {
   storage::FileDisk root;  ///< holds the lock

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <cstdint>
 #include <random>
 #include <utility>
@@ -15,7 +14,7 @@
 #include "service/datadir/small_file.h"
 #include "storage/file_disk.h"
 #include "storage/manifest.h"
-#include "storage/recovery.h"
+#include "storage/saved_state.h"
 #include "storage/snapshot_file.h"
 #include "storage/snapshot_recovery.h"
 
@@ -48,26 +47,18 @@ struct Remains {
 // The latest snapshot, and behind it all entries of the log, decided or not.
 std::expected<Remains, storage::Unrecoverable> all_that_is_in(const storage::DiskReader& log,
                                                               const Identity& member) {
-  const storage::LogOwner owner = member.owner();
   RestoringOf<security::GuardedStore> snapshot_state;
-  const auto snapshot = storage::recover_snapshot(
-      log, owner, [&](std::string_view piece) { snapshot_state.add(piece); });
-  if (!snapshot) return std::unexpected(snapshot.error());
-  const auto recovered = storage::recover(log, {.owner = owner});
-  if (!recovered) return std::unexpected(recovered.error());
-  const Log& entries = recovered->saved.log;
-  if (auto missing = storage::missing_between(snapshot->snapshot, entries)) {
-    return std::unexpected(*std::move(missing));
-  }
+  const auto saved = storage::read_saved_state(
+      log, member.owner(), [&](std::string_view piece) { snapshot_state.add(piece); });
+  if (!saved) return std::unexpected(saved.error());
   auto state = snapshot_state.finish();
-  if (!state) return std::unexpected(storage::no_state_of_this_machine(snapshot->snapshot));
+  if (!state) return std::unexpected(storage::no_state_of_this_machine(saved->snapshot));
   Remains remains{.state = *std::move(state), .members = all_vote(member.book)};
   const auto take_members = [&](const Command& entry) {
     if (auto members = decode_configuration(entry)) remains.members = *std::move(members);
   };
-  take_members(snapshot->snapshot.members);
-  const LogIndex behind = snapshot->snapshot.last.index.next();
-  for (const Entry& entry : entries.from(std::max(behind, entries.first_index()))) {
+  take_members(saved->snapshot.members);
+  for (const Entry& entry : saved->log.entries()) {
     if (entry.kind == EntryKind::configuration) take_members(entry.command);
     if (entry.kind == EntryKind::command) remains.state.apply(entry.command.bytes());
   }

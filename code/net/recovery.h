@@ -1,0 +1,37 @@
+#pragma once
+/// @file
+/// Starts a new cluster from one replica of a cluster that has lost its majority for good.
+
+#include <compare>
+#include <cstdint>
+#include <expected>
+#include <string>
+
+#include "net/replica_types.h"
+
+namespace raft::net {
+
+/// Where a survivor's log ends. Of two survivors, the greater one has the more up-to-date log.
+struct RecoveredLog {
+  std::uint64_t last_term = 0;   ///< The term of the last entry.
+  std::uint64_t last_index = 0;  ///< The index of the last entry.
+
+  friend auto operator<=>(const RecoveredLog&, const RecoveredLog&) = default;
+};
+
+/// Copies a stopped replica's snapshot and log from `old_directory` to `options.directory`, as a
+/// new cluster whose only member is that replica. Replica::start() with the same options then
+/// applies every command in the log, whether or not it was committed. Commands that never reached
+/// this replica are lost, even if they were acknowledged.
+///
+/// `options.id` is the survivor's ID, and `options.members` has its address, which may be new.
+/// `options.cluster_name` must be one that the cluster has never had, and `options.directory` must
+/// be missing or empty.
+///
+/// It blocks until the copy is durable, and never changes `old_directory`. After a crash or an
+/// error, call it again: a replica cannot start from an unfinished copy. It returns an error
+/// instead of overwriting a directory that a replica has used. Thread-safe.
+std::expected<RecoveredLog, std::string> recover_cluster(const std::string& old_directory,
+                                                         const ReplicaOptions& options);
+
+}  // namespace raft::net
