@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "coordination/backlog.h"
+
 namespace raft::net {
 namespace {
 
@@ -35,15 +37,9 @@ void ApplyPacer::end_turn(const Log& log, LogIndex applied, LogIndex committed) 
     measured_time_ = measured_time_ * averaged_commands / measured_commands_;
     measured_commands_ = averaged_commands;
   }
-
-  // A snapshot from the leader may have replaced the entries that were counted.
-  if (!behind_ || backlog_.after() < log.start()) backlog_ = LogBytes(applied);
-  full_ = false;
-  if (!behind_) return;
-  backlog_.extend_to(committed, log);
-  backlog_.shrink_to(applied, log);
-  full_ = committed.value - applied.value >= pacing_.max_backlog_entries ||
-          backlog_.bytes() >= pacing_.max_backlog_bytes;
+  full_ =
+      behind_ && coordination::backlog_exceeds(log, applied, committed, pacing_.max_backlog_entries,
+                                               pacing_.max_backlog_bytes);
 }
 
 std::uint64_t ApplyPacer::room(std::uint64_t unapplied) const {

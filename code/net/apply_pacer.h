@@ -9,7 +9,6 @@
 #include <string>
 #include <utility>
 
-#include "compaction/log_bytes.h"
 #include "core/log.h"
 #include "net/machine_adapter.h"
 #include "server/onlooker.h"
@@ -24,7 +23,7 @@ struct Pacing {
   std::chrono::nanoseconds time_slice = std::chrono::milliseconds(5);
   /// A leader appends only as many commands as its state machine can apply in this time.
   std::chrono::nanoseconds max_queue_time = std::chrono::milliseconds(250);
-  /// A replica accepts no entries while this many are committed and not applied.
+  /// A replica accepts no entries while more than this many are committed and not applied.
   std::uint64_t max_backlog_entries = 65'536;
   /// The same limit in bytes.
   std::uint64_t max_backlog_bytes = std::uint64_t{256} << 20;
@@ -45,7 +44,7 @@ class ApplyPacer : public NoOnlooker {
 
   /// Whether the last turn left entries that it could have applied.
   bool behind() const { return behind_; }
-  /// Whether the entries that wait to be applied have reached a limit on memory.
+  /// Whether the entries that wait to be applied exceed a limit on memory.
   bool full() const { return full_; }
   /// How many commands a leader may append after this many entries that it has not applied.
   std::uint64_t room(std::uint64_t unapplied) const;
@@ -56,7 +55,6 @@ class ApplyPacer : public NoOnlooker {
   std::chrono::nanoseconds now_{0};  // after the latest command
   bool behind_ = false;
   bool full_ = false;
-  LogBytes backlog_;
 
   // Their ratio is a moving average of a command's time.
   std::chrono::nanoseconds measured_time_{0};

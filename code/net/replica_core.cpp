@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "coordination/backlog.h"
 #include "net/replica_core_impl.h"
 #include "wire/datagram.h"
 
@@ -35,9 +36,9 @@ bool ReplicaCore::Impl::receive_raft(ReplicaId sender, std::string_view datagram
     return false;
   }
   Message& message = decoded->message;
-  // To the leader this looks like a lost message, so it sends the entries again later.
-  const auto* const append = std::get_if<AppendEntries>(&message.body);
-  if (append != nullptr && !append->entries.empty() && pacer().full()) return true;
+  if (pacer().full() && std::holds_alternative<AppendEntries>(message.body)) {
+    message.body = coordination::heartbeat_at(node().log, commit_index());
+  }
   message.from_member = {sender};
   message.to_member = {self()};
   const auto leadership = [this] { return std::pair(term(), node().known_leader()); };
