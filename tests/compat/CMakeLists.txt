@@ -84,7 +84,9 @@ if(TARGET raft-net)
     target_link_libraries(compat-${name} PRIVATE raft::net)
   endforeach()
   add_test(NAME compat.5fd52e7f-replica COMMAND ${PYTHON} -B
-    ${CMAKE_CURRENT_SOURCE_DIR}/replica_directory_test.py $<TARGET_FILE:compat-5fd52e7f-replica>)
+    ${CMAKE_CURRENT_SOURCE_DIR}/replica_directory_test.py $<TARGET_FILE:compat-5fd52e7f-replica>
+    $<TARGET_FILE:key-list>)
+  add_dependencies(compat-programs key-list)
   set_tests_properties(compat.5fd52e7f-replica PROPERTIES RUN_SERIAL ON)
 endif()
 
