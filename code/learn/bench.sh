@@ -18,6 +18,12 @@ do_bench() {
       build_targets "building" build raftd
       "$PYTHON" -B tests/service/large_values_bench.py build/bin/raftd "${@:2}"
       ;;
+    library)
+      require_packages "${BUILD_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${LIBRARY_BENCH_PACKAGES[@]}"
+      build_targets "building" build bench-net-replica bench-libraft-replica
+      cd "$CALLER_DIR" || exit
+      exec_program "$PYTHON" -B "$CHECKOUT/tests/bench/library/compare.py" "${@:2}"
+      ;;
     *)
       require_packages "${BUILD_PACKAGES[@]}" "${TEST_PACKAGES[@]}"
       build_targets "building the benchmarks" bench bench

@@ -36,6 +36,8 @@ RAFTD_TEST_PACKAGES=('python3-etcd3:import etcd3?' 'python3-grpcio:import grpc?'
 CLANGD_TEST_PACKAGES=('clangd-19:clangd-19?')
 TUTOR_TEST_PACKAGES=('tmux:tmux?' 'clangd:clangd?')
 LOAD_GENERATOR_PACKAGES=('libnghttp2-dev:<nghttp2/nghttp2.h>')
+LIBRARY_BENCH_PACKAGES=('libboost-dev:<boost/asio.hpp>' 'libssl-dev:<openssl/evp.h>'
+  'libraft-dev:<raft/uv.h>' 'libuv1-dev:<uv.h>')
 NODE_PACKAGES=('nodejs:node?' 'npm:npm?')
 BROWSER_TEST_PACKAGES=('chromium:chromium?' "${NODE_PACKAGES[@]}")
 

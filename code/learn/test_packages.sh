@@ -9,6 +9,7 @@ packages_for_need() { # packages_for_need NEED: prints entries as in packages.sh
     service) entries=("${RAFTD_PACKAGES[@]}" "${RAFTD_TEST_PACKAGES[@]}") ;;
     openssl) entries=('libssl-dev:<openssl/evp.h>' openssl:openssl) ;;
     load) entries=("${LOAD_GENERATOR_PACKAGES[@]}") ;;
+    libraft) entries=("${LIBRARY_BENCH_PACKAGES[@]}") ;;
     playground) entries=("${PLAYGROUND_PACKAGES[@]/%/?}") ;;
     browser) entries=("${BROWSER_TEST_PACKAGES[@]}" "${EDITOR_PACKAGES[@]/%/?}") ;;
     node | node-client) entries=("${NODE_PACKAGES[@]}") ;;
@@ -34,7 +35,9 @@ packages_for_tests() { # packages_for_tests NEED...
 }
 
 # Needs that only Debian may be able to meet. Without one, its areas are skipped as a whole.
-is_debian_need() { [[ " clang epubcheck go java linters load package publish zsh " == *" $1 "* ]]; }
+is_debian_need() {
+  [[ " clang epubcheck go java libraft linters load package publish zsh " == *" $1 "* ]]
+}
 
 missing_for_need() { # missing_for_need NEED: prints what keeps its areas from running
   local entries=()

@@ -13,6 +13,7 @@ if(benchmark_FOUND)
   target_link_libraries(bench PRIVATE raft-tools raft-store raft-log-analysis benchmark::benchmark)
   include_switchable_plain_raft(bench)
 endif()
+add_subdirectory(library)
 
 # `counts` does a stated amount of the same work. The tests compare what it needs, which no other
 # program on the machine can change, with ceilings.json.

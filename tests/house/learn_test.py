@@ -167,6 +167,14 @@ class SmallHouse(unittest.TestCase):
             if cause:
                 self.assertIn(f"{folder}, because that path contains {cause}.", done.stderr)
 
+    def test_bench_library_builds_both_replicas_and_runs_in_the_callers_directory(self):
+        self.script(self.root / "tests/bench/library/compare.py",
+                    "import os, sys; print(os.getcwd(), *sys.argv[1:])")
+        done = self.learn("bench", "library", "--directory", ".", folder=self.root / "code",
+                          typed="../learn")
+        self.assertIn(f"{self.root}/code --directory .\n", done.stdout, done.stderr)
+        self.assertIn("--target bench-net-replica bench-libraft-replica", self.calls())
+
     def test_colour_never_goes_into_a_pipe(self):
         self.assertNotIn("\x1b", self.learn("--help").stdout + self.learn("demo").stdout)
 

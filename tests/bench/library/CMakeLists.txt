@@ -1,0 +1,16 @@
+# `./learn bench library`: the same replica with raft::net and with Debian's libraft.
+find_path(LIBRAFT_HEADERS raft/uv.h)
+find_library(LIBRAFT raft)
+find_library(LIBUV uv)
+set(reason "libraft-dev, libuv1-dev, libboost-dev or libssl-dev is not installed")
+if(TARGET raft-net AND LIBRAFT_HEADERS AND LIBRAFT AND LIBUV)
+  set(reason "")
+  add_executable(bench-net-replica EXCLUDE_FROM_ALL net_replica.cpp)
+  target_link_libraries(bench-net-replica PRIVATE raft-net)
+  add_executable(bench-libraft-replica EXCLUDE_FROM_ALL libraft_replica.cpp)
+  target_include_directories(bench-libraft-replica SYSTEM PRIVATE ${LIBRAFT_HEADERS})
+  target_link_libraries(bench-libraft-replica PRIVATE ${LIBRAFT} ${LIBUV})
+  set_target_properties(bench-net-replica bench-libraft-replica PROPERTIES AREAS library-bench)
+endif()
+add_test_unless("${reason}" bench.library ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/compare_test.py
+  ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} -v AREAS library-bench)
