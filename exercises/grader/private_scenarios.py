@@ -9,12 +9,11 @@ from pathlib import Path
 from battery import Level
 from decoding import decode
 from escaping import one_line
-from execution import MB
 from results import Item, Result, level_item
 from selection import UsageError
 
 SEEDS = 5  # for each student
-MAX_SIZE = MB  # the simulator's limit
+MAX_SIZE = 1_000_000  # bytes; the simulator's limit
 LAST_LEVEL = 24
 SEED_LINE = re.compile(r"(?m)^\s*seed\s+([0-9]{1,18})\s*(?:#.*)?$")
 NODE_LINE = re.compile(r"(?m)^\s*node\s+(?:plain-)?(\w+)")
@@ -69,7 +68,8 @@ def read_scenario(file: Path) -> Scenario:
     if not file.is_file() or not os.access(file, os.R_OK):
         raise UsageError(f"--scenarios: cannot read {file}; give a .raft file or a folder of them")
     if file.stat().st_size > MAX_SIZE:
-        raise UsageError(f"--scenarios: {file} is larger than 1 MB; shorten it with 'repeat'")
+        raise UsageError(f"--scenarios: {file} is larger than {MAX_SIZE:,} bytes; shorten it "
+                         "with 'repeat'")
     return Scenario(one_line(file.stem), file, decode(file.read_bytes()))
 
 

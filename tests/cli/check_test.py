@@ -97,11 +97,21 @@ class Limits(unittest.TestCase):
     def test_a_file_that_is_too_large_is_rejected_by_its_size(self):
         with tempfile.NamedTemporaryFile() as file:
             file.truncate(1024 * MIB + 1)  # sparse
-            for command, limit in (("check", 1024), ("run", 1), ("judge", 1024)):
+            for command, limit in (("check", "1024 MiB"), ("run", "1,000,000 bytes"),
+                                   ("judge", "1024 MiB")):
                 with self.subTest(command):
                     done = raft(command, file.name)
                     self.assertEqual(done.returncode, 2)
-                    self.assertIn(f"can have at most {limit} MiB", done.stderr)
+                    self.assertIn(f"can have at most {limit}", done.stderr)
+
+    def test_a_scenario_can_be_as_large_as_the_message_says(self):
+        with tempfile.NamedTemporaryFile() as file:
+            file.write(b"servers 3\n".ljust(1_000_000, b"#"))
+            file.flush()
+            self.assertEqual(raft("run", file.name).returncode, 0)
+            file.write(b"#")
+            file.flush()
+            self.assertIn("can have at most 1,000,000 bytes", raft("run", file.name).stderr)
 
 
 class OutOfMemory(unittest.TestCase):

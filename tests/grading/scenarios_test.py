@@ -69,10 +69,12 @@ class Quick(Exam):
         self.write("a/one.raft", SECRET)
         self.write("b/one.raft", SECRET)
         self.write("empty/notes.txt", "")
+        self.write("long/two.raft", "#" * 1_000_001)
         inside = self.room.add("exam", {"one.raft": SECRET})
         for arguments, message in (([self.exam], "would share a column"),
                                    ([self.exam / "empty"], "has no scenario"),
                                    ([self.exam / "none.raft"], "cannot read"),
+                                   ([self.exam / "long"], "larger than 1,000,000 bytes"),
                                    ([inside], "among the submissions"),
                                    ([self.exam / "a", "--scenario-feedback"], "a JSON report")):
             with self.assertRaisesRegex(options.UsageError, message):

@@ -35,7 +35,7 @@ class Command(unittest.TestCase):
                                    (["1 31"], "limit of 30"), (["gone.txt"], "No such file"),
                                    (["1 3", "--term", "2"], "must be from 3"),
                                    (["1", "--term", "x"], "not an integer"),
-                                   (["/dev/zero"], "too large"), (["--key"], "need --sheet"),
+                                   (["/dev/zero"], "at most 64 KiB"), (["--key"], "need --sheet"),
                                    (["1", "--sheet", "2"], "its own drawings")]:
             with self.subTest(arguments):
                 done = self.logs(*arguments)

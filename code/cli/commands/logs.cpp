@@ -29,8 +29,9 @@ namespace raft {
 namespace {
 
 constexpr std::int64_t max_sheet_drawings = 100;
-// The parser has a lower limit. This one bounds the reading.
-constexpr InputLimit drawing_limit{"a drawing", 1 << 20, 1 << 20, 1 << 20};
+constexpr InputLimit drawing_limit{"a drawing", log_analysis::max_drawing_bytes,
+                                   log_analysis::max_drawing_bytes,
+                                   log_analysis::max_drawing_bytes};
 
 constexpr const char* logs_examples =
     R"(Write the term of each entry, with a slash or a new line between servers. Use ?

@@ -64,7 +64,7 @@ int shell_command(const ShellOptions& options) {
   if (reader.interactive()) return exit_good;
   if (reader.too_large()) {
     return refuse(fmt::format("standard input is too large: a script can have at most {} MiB",
-                              scenario_limit.bytes >> 20));
+                              max_shell_script_bytes >> 20));
   }
   if (!understood) return exit_bad_input;
   if (session->undecided()) return exit_unknown;

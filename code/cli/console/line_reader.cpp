@@ -138,7 +138,7 @@ std::optional<std::string> LineReader::typed() {
   return read_from_terminal(prompt_);
 }
 
-bool LineReader::too_large() const { return script_bytes_ > scenario_limit.bytes; }
+bool LineReader::too_large() const { return script_bytes_ > max_shell_script_bytes; }
 
 std::optional<std::string> LineReader::next() {
   if (interactive_) {
@@ -149,7 +149,7 @@ std::optional<std::string> LineReader::next() {
   }
   std::string line;
   for (int byte = std::getchar(); byte != EOF || line.empty(); byte = std::getchar()) {
-    if (byte == EOF || ++script_bytes_ > scenario_limit.bytes) return std::nullopt;
+    if (byte == EOF || ++script_bytes_ > max_shell_script_bytes) return std::nullopt;
     if (byte == '\n') break;
     line += static_cast<char>(byte);
   }

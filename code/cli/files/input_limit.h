@@ -17,9 +17,9 @@ struct InputLimit {
 
 inline constexpr InputLimit history_limit{"a history", 1 << 30, 16 << 20, 10'000'000};
 inline constexpr InputLimit trace_limit{"a trace", 1 << 30, 64 << 20, 20'000'000};
-/// The parser rejects scenarios at slightly lower limits, with their place. These bound the
-/// reading.
-inline constexpr InputLimit scenario_limit{"a scenario", 1 << 20, 1 << 20, 1 << 20};
+/// The parser has the same limit on bytes, and a lower one on lines.
+inline constexpr InputLimit scenario_limit{"a scenario", 1'000'000, 1'000'000, 1'000'000};
+inline constexpr std::size_t max_shell_script_bytes = 1 << 20;
 inline constexpr InputLimit exercise_limit{"an answer", 16 << 20, 16 << 20, 1'000'000};
 
 }  // namespace raft

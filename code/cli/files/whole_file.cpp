@@ -71,6 +71,12 @@ std::expected<void, std::string> write_directly(const std::string& path, std::st
   return {};
 }
 
+std::string limit_text(std::size_t bytes) {
+  if (bytes % (1 << 20) == 0) return fmt::format("{} MiB", bytes >> 20);
+  if (bytes % (1 << 10) == 0) return fmt::format("{} KiB", bytes >> 10);
+  return with_commas(bytes) + " bytes";
+}
+
 // Checks a file against a limit while it is being read.
 class InputMeter {
  public:
@@ -79,7 +85,7 @@ class InputMeter {
   // Each returns how the limit is exceeded, if it is.
   std::optional<std::string> check_size(std::size_t bytes) const {
     if (bytes <= limit_.bytes) return std::nullopt;
-    return fmt::format("{} can have at most {} MiB", limit_.kind, limit_.bytes >> 20);
+    return fmt::format("{} can have at most {}", limit_.kind, limit_text(limit_.bytes));
   }
   std::optional<std::string> add(std::string_view chunk) {
     bytes_ += chunk.size();
@@ -91,8 +97,8 @@ class InputMeter {
       const std::size_t end = std::min(chunk.find('\n'), chunk.size());
       line_bytes_ += end;
       if (line_bytes_ > limit_.line_bytes) {
-        return fmt::format("line {} is longer than {} MiB, the limit for {}", line_,
-                           limit_.line_bytes >> 20, limit_.kind);
+        return fmt::format("line {} is longer than {}, the limit for {}", line_,
+                           limit_text(limit_.line_bytes), limit_.kind);
       }
       if (end == chunk.size()) break;
       chunk.remove_prefix(end + 1);
