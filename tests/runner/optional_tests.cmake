@@ -22,7 +22,8 @@ function(add_node_test reason name file)
   if(NOT NODE)
     set(reason "node is not installed")
   endif()
-  add_test_unless("${reason}" ${name} ${NODE} --test --test-reporter=tap ${file} ${ARGN})
+  # With --test, a recent node would read the path as a glob pattern.
+  add_test_unless("${reason}" ${name} ${NODE} --test-reporter=tap ${file} ${ARGN})
 endfunction()
 
 # add_raftd_test(NAME SCRIPT ARGUMENT...): a Python script whose first argument is raftd.
