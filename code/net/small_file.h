@@ -2,7 +2,6 @@
 /// @file
 /// Files beside the log that are read whole and replaced whole.
 
-#include <algorithm>
 #include <expected>
 #include <optional>
 #include <string>
@@ -11,6 +10,7 @@
 
 #include "storage/disk.h"
 #include "storage/file_disk.h"
+#include "storage/whole_file.h"
 
 namespace raft::net {
 
@@ -28,14 +28,7 @@ inline std::expected<void, std::string> perform_all(std::vector<storage::DiskWor
 /// @return its bytes; none, if there is no such file; or why it cannot be read
 inline std::expected<std::optional<std::string>, std::string> read_small_file(
     const std::string& name, const storage::FileDisk& disk) {
-  const auto names = disk.list();
-  if (!names) return std::unexpected(names.error().text);
-  if (!std::ranges::count(*names, name)) return std::nullopt;
-  const auto size = disk.size(name);
-  if (!size) return std::unexpected(size.error().text);
-  auto bytes = disk.read(name, 0, *size);
-  if (!bytes) return std::unexpected(bytes.error().text);
-  return *std::move(bytes);
+  return storage::read_whole_file(name, disk);
 }
 
 /// Durable when this returns. A crash before that leaves the old bytes or the new ones.
@@ -44,16 +37,7 @@ inline std::expected<void, std::string> replace_small_file(const std::string& na
                                                            storage::FileDisk& disk) {
   const auto names = disk.list();
   if (!names) return std::unexpected(names.error().text);
-  const std::string unfinished = name + ".tmp";
-  std::vector<storage::DiskWork> works;
-  const auto ask = [&](storage::DiskWork work) { works.push_back(std::move(work)); };
-  if (std::ranges::count(*names, unfinished)) ask(storage::Remove{unfinished});
-  ask(storage::Create{unfinished, bytes.size()});
-  ask(storage::Write{unfinished, 0, bytes});
-  ask(storage::Sync{unfinished});
-  ask(storage::Rename{unfinished, name});
-  ask(storage::SyncDirectory{});
-  return perform_all(std::move(works), disk);
+  return perform_all(storage::replace_whole_file(name, bytes, *names), disk);
 }
 
 }  // namespace raft::net

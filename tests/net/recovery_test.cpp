@@ -148,6 +148,26 @@ TEST_F(Recovery, reports_where_the_log_ends_and_takes_a_new_address) {
   EXPECT_EQ(start(moved).status().members, (Members{{1, addresses[3]}}));
 }
 
+TEST_F(Recovery, skips_a_torn_tail_without_repairing_it) {
+  ReplicaOptions old = options("old", 1);
+  old.entries_per_snapshot = 0;
+  write(start(old), "ab");
+  replicas.clear();
+  const auto before_the_batch = contents(source);
+  ASSERT_EQ(start(old).read(""), "ab");
+  ASSERT_TRUE(replicas[1]->propose(std::string(2000, 'x')));
+  replicas.clear();
+  const std::size_t torn = contents(source)[segment].find("xxxx") / storage::sector_size + 1;
+  overwrite(segment, torn * storage::sector_size, std::string(storage::sector_size, '\0'));
+  for (const std::string& file : {source + "/inventory", source + "/log/manifest"}) {
+    overwrite(file, 0, before_the_batch.at(file));
+  }
+  const auto before = contents(source);
+  ASSERT_EQ(error_of(options("new", 1)), "done");
+  EXPECT_EQ(start(options("new", 1)).read(""), "ab");
+  EXPECT_TRUE(contents(source) == before);
+}
+
 TEST_F(Recovery, can_be_repeated_until_the_replica_has_run) {
   create_source();
   const ReplicaOptions survivor = options("new", 1);

@@ -4,22 +4,17 @@
 #include <gtest/gtest.h>
 
 #include <cstdint>
-#include <cstdlib>
 #include <initializer_list>
 #include <string>
 #include <string_view>
 
 #include "replica_sim/replica_run.h"
+#include "replica_sim/seeds.h"
 
 namespace raft::replica_sim {
 namespace {
 
 using member_sim::generate_plan;
-
-std::uint64_t from_environment(const char* name, std::uint64_t otherwise) {
-  const char* const value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): one thread
-  return value != nullptr ? std::stoull(value) : otherwise;
-}
 
 TEST(AShortCampaign, FindsNoViolationInTheReplicas) {
   constexpr std::uint64_t default_seeds = 100;

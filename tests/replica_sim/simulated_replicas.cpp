@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <ranges>
 #include <utility>
+#include <variant>
 
 #include "background/key_value_store.h"
 #include "net/replica_membership.h"
@@ -45,7 +46,7 @@ class SimulatedReplicas::Store final : public net::StateMachine {
     if (most > Millis(0)) replica_.turn_time += cluster_.between((most + Millis(1)) / 2, most);
   }
   std::string execute(std::string_view command) {
-    cluster_.check_applied(applied_++, command);
+    cluster_.check_applied(replica_.cluster, applied_++, command);
     commands_.append(command).push_back('\n');
     return values_.apply(command.substr(command.find(' ') + 1));
   }
@@ -57,18 +58,20 @@ class SimulatedReplicas::Store final : public net::StateMachine {
   std::size_t applied_ = 0;
 };
 
-void SimulatedReplicas::check_applied(std::size_t position, std::string_view command) {
-  if (position < log_.size()) {
-    if (log_[position] == command) return;
+void SimulatedReplicas::check_applied(std::uint64_t cluster, std::size_t position,
+                                      std::string_view command) {
+  auto& [in_order, all] = applied_[cluster];
+  if (position < in_order.size()) {
+    if (in_order[position] == command) return;
     return findings().fail(now(), Guarantee::identical_state,
                            fmt::format("Command {} is '{}' at one replica and '{}' at another.",
-                                       position + 1, log_[position], command));
+                                       position + 1, in_order[position], command));
   }
-  if (!applied_.emplace(command).second) {
+  if (!all.emplace(command).second) {
     findings().fail(now(), Guarantee::exactly_once,
                     fmt::format("'{}' was applied twice.", command));
   }
-  log_.emplace_back(command);
+  in_order.emplace_back(command);
 }
 
 SimulatedReplicas::SimulatedReplicas(const member_sim::ClusterSettings& settings,
@@ -77,15 +80,18 @@ SimulatedReplicas::SimulatedReplicas(const member_sim::ClusterSettings& settings
     : Environment(settings, report, {}), max_call_time_(max_call_time), pacing_(std::move(pacing)) {
   net::Members founders;
   for (net::ReplicaId id = 1; id <= settings.members; ++id) founders[id] = first_address(id);
-  for (const auto& [id, address] : founders) create(id, net::to_configuration(founders).value());
+  for (const auto& [id, address] : founders)
+    create(id, first_cluster, net::to_configuration(founders).value());
 }
 
-Replica& SimulatedReplicas::create(net::ReplicaId id, Configuration initial) {
+Replica& SimulatedReplicas::create(net::ReplicaId id, std::uint64_t cluster,
+                                   Configuration initial) {
   Replica& replica = replicas_.emplace_back();
   replica.name = fmt::format("replica {}", id);
   replica.id = id;
   replica.server = net::slot_of(id);
   replica.url = first_address(id);
+  replica.cluster = cluster;
   replica.initial = std::move(initial);
   replica.max_call_time = max_call_time_;
   add(replica);
@@ -119,16 +125,17 @@ bool SimulatedReplicas::boot(Machine& machine) {
   replica.state = std::make_unique<Store>(*this, replica);
   net::Pacing pacing = pacing_;
   pacing.clock = [this, &replica] { return now() + replica.turn_time; };
-  auto core = net::ReplicaCore::start(
-      {.log = {.owner = {1, replica.id}, .segment_size = shared.log.segment_size, .salt = salt},
-       .initial = replica.initial,
-       .timing = shared.raft.timing,
-       .request_timeout = shared.request_timeout,
-       .membership_timeout = 2 * shared.request_timeout,
-       .entries_per_snapshot = shared.raft.entries_per_snapshot,
-       .entries_kept = shared.raft.entries_kept,
-       .pacing = std::move(pacing)},
-      *replica.state, replica.disk);
+  auto core = net::ReplicaCore::start({.log = {.owner = {replica.cluster, replica.id},
+                                               .segment_size = shared.log.segment_size,
+                                               .salt = salt},
+                                       .initial = replica.initial,
+                                       .timing = shared.raft.timing,
+                                       .request_timeout = shared.request_timeout,
+                                       .membership_timeout = 2 * shared.request_timeout,
+                                       .entries_per_snapshot = shared.raft.entries_per_snapshot,
+                                       .entries_kept = shared.raft.entries_kept,
+                                       .pacing = std::move(pacing)},
+                                      *replica.state, replica.disk);
   if (!core) {
     findings().fail(now(), Guarantee::recovery, replica.name + " cannot start: " + core.error());
     return false;
@@ -209,7 +216,8 @@ void SimulatedReplicas::end_turn(Replica& replica, const net::ReplicaCore::Outpu
 void SimulatedReplicas::update_connections(Replica& replica) {
   for (const auto& [id, addresses] : replica.routes) {
     Replica* const peer = find(id);
-    const bool up = peer != nullptr && peer->running && replica.has_route_to(*peer);
+    const bool up = peer != nullptr && peer->running && replica.has_route_to(*peer) &&
+                    peer->cluster == replica.cluster;
     const std::uint64_t incarnation = up ? peer->incarnation : 0;
     const std::uint64_t before = std::exchange(replica.dialed[id], incarnation);
     if (before != 0 && before != incarnation) replica.core->set_reachable(id, false);
@@ -217,6 +225,7 @@ void SimulatedReplicas::update_connections(Replica& replica) {
     // The transport dials every peer and introduces itself, even if it has no frame to send.
     if (!up || peer == &replica || peer->connections[replica.id] == replica.incarnation) continue;
     transmit(replica, *peer, {}, 0, [&replica, peer] {
+      if (peer->cluster != replica.cluster) return;
       if (opens_connection(replica, *peer)) peer->core->introduce(replica.id, replica.url);
     });
   }
@@ -230,12 +239,21 @@ void SimulatedReplicas::send(Replica& from, net::ReplicaId to_id, const std::str
     return;
   }
   for (const Transit transit : draw_transits(1)) {
-    transmit(from, *to, transit, 0, [this, &from, to, frame] {
+    transmit(from, *to, transit, 0, [this, &from, cluster = from.cluster, to, frame] {
+      if (to->cluster != cluster) return receive_foreign(from, *to, frame);
       if (opens_connection(from, *to)) to->core->introduce(from.id, from.url);
       if (to->core->receive(from.id, frame)) return;
       findings().fail(now(), Guarantee::driver_contract, from.name + " sent a malformed frame.");
     });
   }
+}
+
+// The handshake would reject this connection. Raft's frames must be harmless even without it.
+void SimulatedReplicas::receive_foreign(const Replica& from, Replica& to,
+                                        const std::string& frame) {
+  if (!std::holds_alternative<net::RaftFrame>(net::decode_replica_frame(frame).value())) return;
+  ++foreign_frames_;
+  to.core->receive(from.id, frame);
 }
 
 }  // namespace raft::replica_sim

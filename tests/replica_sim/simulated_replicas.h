@@ -23,9 +23,13 @@ using member_sim::Guarantee;
 using member_sim::Machine;
 using member_sim::Millis;
 
+/// The founders' cluster. A recovery starts another on the same network.
+inline constexpr std::uint64_t first_cluster = 1;
+
 struct Replica : Machine {
   using Callback = std::function<void(const net::Result&)>;
 
+  std::uint64_t cluster = first_cluster;
   Configuration initial = {};
   std::unique_ptr<net::StateMachine> state = {};
   std::optional<net::ReplicaCore> core = {};
@@ -53,22 +57,32 @@ class SimulatedReplicas final : public member_sim::Environment {
   std::function<void(Replica&, const net::Members& before)> turn_ended;
 
   /// Starts a replica that waits to be added.
-  Replica& join(net::ReplicaId id) { return create(id, {}); }
+  Replica& join(net::ReplicaId id, std::uint64_t cluster = first_cluster) {
+    return create(id, cluster, {});
+  }
   /// Null if it has never run.
   Replica* find(net::ReplicaId id);
   Replica* leader() override;
   /// The replica must be running. If it crashes, `done` gets an unknown outcome.
   void submit(Replica& replica, net::Request request, Replica::Callback done);
-  /// The commands that any replica has applied, in order.
-  const std::vector<std::string>& log() const { return log_; }
+  /// The commands that any replica of the cluster has applied, in order.
+  const std::vector<std::string>& log(std::uint64_t cluster = first_cluster) {
+    return applied_[cluster].in_order;
+  }
+  /// How many of Raft's frames have reached a replica of another cluster.
+  std::uint64_t foreign_frames() const { return foreign_frames_; }
 
   void shut_down(Machine& machine) override;
 
  private:
   class Store;
+  struct Applied {
+    std::vector<std::string> in_order;
+    std::set<std::string> all;
+  };
 
   static Replica& replica_of(Machine& machine) { return static_cast<Replica&>(machine); }
-  Replica& create(net::ReplicaId id, Configuration initial);
+  Replica& create(net::ReplicaId id, std::uint64_t cluster, Configuration initial);
   bool boot(Machine& machine) override;
   void kill(Machine& machine) override;
   void tick(Machine& machine) override;
@@ -77,14 +91,15 @@ class SimulatedReplicas final : public member_sim::Environment {
   void end_turn(Replica& replica, const net::ReplicaCore::Outputs& out);
   void update_connections(Replica& replica);
   void send(Replica& from, net::ReplicaId to_id, const std::string& frame);
-  void check_applied(std::size_t position, std::string_view command);
+  void receive_foreign(const Replica& from, Replica& to, const std::string& frame);
+  void check_applied(std::uint64_t cluster, std::size_t position, std::string_view command);
 
   Millis max_call_time_;
   net::Pacing pacing_;
   std::deque<Replica> replicas_;
   std::map<net::ReplicaId, net::Members> members_;  // of each replica, after its last turn
-  std::vector<std::string> log_;
-  std::set<std::string> applied_;  // the same commands
+  std::map<std::uint64_t, Applied> applied_;        // in each cluster
+  std::uint64_t foreign_frames_ = 0;
 };
 
 }  // namespace raft::replica_sim
