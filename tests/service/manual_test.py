@@ -33,9 +33,9 @@ from manual.pages import MEMBERS, Hook, read_steps
 
 MANUAL = Path(__file__).resolve().parents[2] / "docs/operations"
 ORDER = ("install", "clustering", "tls", "authentication", "tuning", "monitoring",
-         "compaction-and-quota", "backup-and-restore", "replacing-a-member",
-         "recovering-from-quorum-loss", "upgrading", "migrating-from-etcd", "troubleshooting",
-         "moving-members")
+         "compaction-and-quota", "backup-and-restore", "recovering-from-quorum-loss", "upgrading",
+         "migrating-from-etcd", "troubleshooting",
+         "replacing-a-member")  # last, because it moves the members to new addresses
 PROGRAMS = ("bash", "cmake", "curl", "etcdctl", "jq", "openssl", "setpriv")
 NAMESPACE_PROGRAMS = ("ip", "nsenter", "unshare")
 THREE_HEALTHY_VOTERS = """\
