@@ -1,13 +1,58 @@
 #include "member/applier.h"
 
+#include <algorithm>
+
 #include "store/encoding.h"
 #include "store/read_cost.h"
 
 namespace raft::member {
+namespace {
+
+// Costs are rough, and counted in writes of one key. Each entry and each operation also costs 1.
+constexpr std::uint64_t bytes_per_cost = 1024;
+constexpr std::uint64_t keys_read_per_cost = 8;
+constexpr std::uint64_t compaction_cost = 1000;  // it frees a first slice of the history
+constexpr std::uint64_t auth_cost = 16;
+
+std::uint64_t scan_cost(const store::KeyRange& range, const store::Keyspace& keys) {
+  if (range.one_key()) return 1;
+  const auto count = static_cast<std::uint64_t>(keys.count(range, store::Keyspace::latest));
+  return 1 + count / keys_read_per_cost;
+}
+
+// Every member evaluates the comparisons, but only the one that responds reads the ranges.
+std::uint64_t txn_cost(const store::Txn& txn, const store::Keyspace& keys, bool responds) {
+  std::uint64_t cost = txn.success.size() + txn.failure.size();
+  for (const store::Compare& compare : txn.compare) {
+    cost += scan_cost({compare.key, compare.range_end}, keys);
+  }
+  for (const auto* const branch : {&txn.success, &txn.failure}) {
+    for (const store::Operation& operation : *branch) {
+      const auto* const range = std::get_if<store::Range>(&operation.request);
+      if (range != nullptr && responds) cost += scan_cost({range->key, range->range_end}, keys);
+      const auto* const nested = std::get_if<store::Txn>(&operation.request);
+      if (nested != nullptr) cost += txn_cost(*nested, keys, responds);
+    }
+  }
+  return cost;
+}
+
+// The cost apart from the request's bytes and the keys that it changes.
+std::uint64_t request_cost(const store::Request& request, const store::Keyspace& keys,
+                           bool responds) {
+  if (const auto* txn = std::get_if<store::Txn>(&request)) return txn_cost(*txn, keys, responds);
+  if (const auto* checkpoint = std::get_if<store::LeaseCheckpoint>(&request)) {
+    return checkpoint->remaining.size();
+  }
+  return std::holds_alternative<store::Compact>(request) ? compaction_cost : 0;
+}
+
+}  // namespace
 
 bool Applier::can_apply(const Entry& entry, const security::GuardedStore& state) {
-  if (!state.has_backlog() || entry.kind != EntryKind::command) return true;
+  stalled_ = stalled_ || cost_ >= max_cost_;
   if (stalled_) return false;
+  if (!state.has_backlog() || entry.kind != EntryKind::command) return true;
   const auto request = store::request_in(security::signed_in(entry.command.bytes()).request);
   stalled_ = request && state.store().blocks(*request);
   return !stalled_;
@@ -15,6 +60,7 @@ bool Applier::can_apply(const Entry& entry, const security::GuardedStore& state)
 
 std::optional<std::string> Applier::apply(const Entry& entry, security::GuardedStore& state) {
   ++entries_applied_;
+  cost_ += 1 + entry.command.bytes().size() / bytes_per_cost;
   if (entry.kind != EntryKind::command) return std::nullopt;
   const auto id = security::proposal_id_of(entry.command.bytes());
   const bool own = id && id->origin == origin_;
@@ -31,6 +77,7 @@ store::Answer Applier::execute(const security::Signed& command, ProposalApplied*
   if (security::about_users(command.request)) {
     const auto request = security::users_request_in(command.request);
     if (!request) return std::unexpected(store::Error::no_command);
+    cost_ += auth_cost;
     return state.execute(command.caller, *request);
   }
   auto request = store::request_in(command.request);
@@ -50,7 +97,10 @@ store::Answer Applier::execute(const security::Signed& command, ProposalApplied*
     own->deferred = std::make_shared<const DeferredResponse>(state.store(), *request);
     options.want_response = false;
   }
+  cost_ += request_cost(*request, state.store().keys(), own != nullptr);
+  const std::size_t changes = state.store().keys().history().size();
   store::Answer answer = state.execute(command.caller, *std::move(request), options);
+  cost_ += std::max(state.store().keys().history().size(), changes) - changes;
   if (!answer) return answer;
   if (grants) event = LeaseChanged{std::get<store::LeaseGrantResponse>(answer->body).id};
   if (event) events_.push_back(*std::move(event));

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <limits>
 #include <memory>
 #include <optional>
 #include <string>
@@ -42,14 +43,17 @@ using ApplyEvent = std::variant<ProposalApplied, LeaseChanged, HistoryCompacted>
 class Applier {
  public:
   /// @param origin  the `origin` in the ProposalId of this member's own proposals
+  /// @param max_cost  see Settings::max_apply_cost
   void configure(std::uint64_t origin, const store::ExecuteOptions& options,
-                 std::size_t max_inline_reads) {
+                 std::size_t max_inline_reads,
+                 std::uint64_t max_cost = std::numeric_limits<std::uint64_t>::max()) {
     origin_ = origin;
     options_ = options;
     max_inline_reads_ = max_inline_reads;
+    max_cost_ = max_cost;
   }
 
-  /// False if the entry must wait for an unfinished delete.
+  /// False if the entry must wait for the next turn, or for an unfinished delete.
   bool can_apply(const Entry& entry, const security::GuardedStore& state);
   /// Returns an empty string for a command, and nothing for any other entry.
   std::optional<std::string> apply(const Entry& entry, security::GuardedStore& state);
@@ -58,8 +62,11 @@ class Applier {
   std::vector<ApplyEvent> take_events() { return std::exchange(events_, {}); }
   /// The number of entries applied in this run.
   std::uint64_t entries_applied() const { return entries_applied_; }
-  /// Whether an entry has had to wait since the last call.
-  bool take_stalled() { return std::exchange(stalled_, false); }
+  /// Ends a turn, and returns whether an entry had to wait in it.
+  bool take_stalled() {
+    cost_ = 0;
+    return std::exchange(stalled_, false);
+  }
 
  private:
   // `own` is null for another member's proposal.
@@ -69,6 +76,8 @@ class Applier {
   std::uint64_t origin_ = 0;
   store::ExecuteOptions options_;
   std::size_t max_inline_reads_ = 0;
+  std::uint64_t max_cost_ = std::numeric_limits<std::uint64_t>::max();
+  std::uint64_t cost_ = 0;  // of this turn
   std::vector<ApplyEvent> events_;
   std::uint64_t entries_applied_ = 0;
   bool stalled_ = false;

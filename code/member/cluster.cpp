@@ -116,10 +116,6 @@ bool Cluster::was_removed(ServerId slot, std::uint64_t id) const {
   return member::was_removed(slot, {id}, *known);
 }
 
-bool Cluster::leader_lost() const {
-  return leaderless_ticks_ >= core_.settings.raft.timing.election_timeout_max;
-}
-
 void Cluster::tick() {
   if (core_.ticks == committed_at_ + removal_notice_ticks()) core_.out.peers_changed = true;
   leaderless_ticks_ = core_.raft.leader() ? 0 : leaderless_ticks_ + 1;

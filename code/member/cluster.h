@@ -50,8 +50,8 @@ class Cluster {
   bool removed() const { return removed_; }
   /// The leader's ID, or 0.
   std::uint64_t leader() const { return book_.id_of(core_.raft.leader()); }
-  /// Whether no leader has been known for longer than an election should take.
-  bool leader_lost() const;
+  /// For how long no leader has been known.
+  std::uint64_t leaderless_ticks() const { return leaderless_ticks_; }
   std::uint64_t leader_changes() const { return leader_changes_; }
 
  private:

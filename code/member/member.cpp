@@ -9,6 +9,7 @@
 #include "member/cluster.h"
 #include "member/compactor.h"
 #include "member/corruption_checker.h"
+#include "member/leader_check.h"
 #include "member/member_server.h"
 #include "member/reconfigurer.h"
 #include "member/request_path.h"
@@ -46,9 +47,10 @@ struct Member::Components {
   Reconfigurer reconfigurer{core, probe, change_queue};
   MemberChanges member_changes{core, cluster, pending, forwarder};
   CorruptionChecker corruption{core, cluster};
-  RequestPath requests{
-      core,
-      {pending, barrier, forwarder, lessor, tokens, quota, watches, member_changes, transfer}};
+  LeaderCheck leader_check{core, cluster};
+  RequestPath requests{core,
+                       {pending, barrier, forwarder, lessor, tokens, quota, watches, member_changes,
+                        transfer, leader_check}};
 };
 
 std::expected<std::unique_ptr<Member>, std::string> Member::start(const Settings& settings,
@@ -74,7 +76,7 @@ std::expected<std::unique_ptr<Member>, std::string> Member::start(const Settings
   raft->applier().configure(origin,
                             {.max_response_bytes = settings.max_response_bytes,
                              .max_inline_deletes = settings.max_inline_deletes},
-                            settings.max_inline_reads);
+                            settings.max_inline_reads, settings.max_apply_cost);
   return std::unique_ptr<Member>(
       new Member(std::make_unique<Components>(Core{.settings = settings,
                                                    .raft = *std::move(raft),
@@ -183,8 +185,7 @@ void Member::tick() {
   parts.barrier.tick();
   parts.cluster.tick();
   parts.probe.tick();
-  // Clients close a watch for good after `no_leader`, but retry one whose creation times out.
-  parts.watches.tick(parts.cluster.leader_lost() && !parts.requests.is_replaying());
+  parts.watches.tick(parts.leader_check.ends_streams(parts.requests.is_replaying()));
   parts.corruption.tick();
 }
 
@@ -249,8 +250,12 @@ bool Member::has_work() const {
          !out.jobs.empty() || !out.log.empty();
 }
 
+void Member::begin_shutdown() { parts_->leader_check.begin_shutdown(); }
 void Member::resign() { parts_->successor.start(); }
-void Member::stop_serving() { parts_->requests.stop(); }
+void Member::stop_serving() {
+  begin_shutdown();
+  parts_->requests.stop();
+}
 void Member::set_tracer(Tracer* tracer) { parts_->core.raft.set_tracer(tracer); }
 
 Status Member::status() const {

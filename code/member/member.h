@@ -98,13 +98,17 @@ class Member {
   /// Call it every Settings::tick. Do not make up for ticks that were missed.
   void tick();
 
-  /// Acts on everything that was passed in. `now` must have been read after those inputs arrived.
+  /// Acts on everything that was passed in, but may leave committed entries for later calls. `now`
+  /// must have been read after those inputs arrived.
   Outputs& proceed(Time now);
   /// Runs the callbacks that are due.
   void deliver();
   /// Whether another round of proceed() and deliver() is needed even without input.
   bool has_work() const;
 
+  /// Call it first in a graceful stop. The member keeps serving, but no longer reports `no_leader`,
+  /// after which clients would not resume their watches.
+  void begin_shutdown();
   /// If this member leads, starts a transfer to a voter that responds. Call it again to retry.
   void resign();
   /// Fails all pending and future requests with `stopped`. Raft keeps running.

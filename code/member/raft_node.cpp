@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "availability/available_node.h"
+#include "coordination/backlog.h"
 #include "coordination/no_op_on_demand.h"
 #include "member/promotion_timeout.h"
 #include "node/node.h"
@@ -49,6 +50,7 @@ using RaftServer = Server<TracedNode, security::GuardedStore, ServerHooks>;
 struct RaftNode::Inner {
   RaftServer server;
   std::uint32_t max_silence = 0;  // in ticks
+  Limits limits = {};
   RaftServer::Outputs out = {};
 
   const TracedNode& node() const { return server.node(); }
@@ -57,6 +59,11 @@ struct RaftNode::Inner {
     const std::vector<InForce>& all = node().configurations;
     return all.size() == 1 || all.back().since <= server.executed() ? all.back() : all.end()[-2];
   }
+  // The limits on uncommitted entries also bound those that are committed but not applied.
+  bool backlog_exceeds_limits() const {
+    return coordination::backlog_exceeds(node().log, server.executed(), node().commit_index,
+                                         limits.entries_uncommitted, limits.bytes_uncommitted);
+  }
 };
 
 std::expected<RaftNode, std::string> RaftNode::start(const Setup& setup,
@@ -64,8 +71,8 @@ std::expected<RaftNode, std::string> RaftNode::start(const Setup& setup,
                                                      const storage::DiskReader& disk) {
   auto server = RaftServer::start(setup, disk, log);
   if (!server) return std::unexpected(to_string(server.error()));
-  return RaftNode(
-      std::make_unique<Inner>(Inner{*std::move(server), setup.timing.election_timeout_max}));
+  return RaftNode(std::make_unique<Inner>(
+      Inner{*std::move(server), setup.timing.election_timeout_max, setup.limits}));
 }
 
 RaftNode::RaftNode(std::unique_ptr<Inner> inner) : inner_(std::move(inner)) {}
@@ -88,7 +95,12 @@ void RaftNode::tick() {
 
 void RaftNode::step(const Message& message) {
   dirty_ = true;
-  inner_->server.handle(message);
+  if (!overloaded_ || !std::holds_alternative<AppendEntries>(message.body)) {
+    return inner_->server.handle(message);
+  }
+  Message heartbeat = message;
+  heartbeat.body = coordination::heartbeat_at(log(), commit_index());
+  inner_->server.handle(heartbeat);
 }
 
 void RaftNode::disk_completed(const storage::DiskCompletion& completion) {
@@ -100,6 +112,7 @@ void RaftNode::disk_completed(const storage::DiskCompletion& completion) {
 std::optional<Refusal> RaftNode::propose(std::span<const Command> commands) {
   if (!leads()) return Refusal::not_leader;
   if (transferring()) return Refusal::transfer_in_progress;
+  if (overloaded_) return Refusal::too_much_uncommitted;
   dirty_ = true;
   const LogIndex before = log().last_index();
   inner_->server.handle(Propose{commands});
@@ -157,8 +170,10 @@ Ready RaftNode::proceed(Outputs& out) {
                      "writing a new snapshot. Check this member's disk",
                      *file)});
   }
-  // The last slice of a delete runs after the server has tried to apply the next entry.
-  dirty_ = applier().take_stalled();
+  // An entry that had to wait needs another turn, even if no input arrives.
+  const bool stalled = applier().take_stalled();
+  dirty_ = stalled;
+  overloaded_ = stalled && inner_->backlog_exceeds_limits();
   return ready;
 }
 

@@ -63,7 +63,8 @@ class RaftNode {
   /// Starts a ReadIndex round. @param round  a number that is new and not 0
   void read_index(std::uint64_t round);
 
-  /// Applies committed entries, and adds disk operations, messages and log events to `out`.
+  /// Applies one turn's share of the committed entries, and adds disk operations, messages and log
+  /// events to `out`.
   Ready proceed(Outputs& out);
   /// Whether proceed() has something to do.
   bool has_work() const;
@@ -106,7 +107,8 @@ class RaftNode {
 
   std::unique_ptr<Inner> inner_;
   Term applied_term_;
-  bool dirty_ = true;  // it has had input since the last proceed()
+  bool dirty_ = true;        // it has had input since the last proceed(), or entries are waiting
+  bool overloaded_ = false;  // too many committed entries are waiting, so it accepts no more
 };
 
 }  // namespace raft::member

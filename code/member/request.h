@@ -46,8 +46,8 @@ using Credentials = std::variant<Anonymous, SimpleToken, SignedToken, CommonName
 /// Who makes a request, and how long they will wait.
 struct RequestContext {
   Credentials credentials = {};
-  /// Fail at once if no leader is known, instead of waiting for one (etcd's `hasleader`). After a
-  /// restart, the member first waits for the longest election timeout.
+  /// Fail if no leader is known, instead of waiting for one (etcd's `hasleader`). See
+  /// member/leader_check.h for when.
   bool require_leader = false;
   /// The client's own timeout. It can only shorten Settings::request_timeout.
   std::optional<std::chrono::milliseconds> timeout = {};
@@ -123,6 +123,7 @@ struct InspectRequest {
   Privilege privilege = Privilege::root;
   bool linearizable = false;  ///< first apply everything that was committed before the request
   std::string name = {};      ///< for `root_or_user` and `root_or_role`
+  bool starts_login = false;  ///< the callback will look up a password
 };
 
 using Request = std::variant<WriteRequest, ReadRequest, AuthRequest, LoginRequest, KeepAliveRequest,

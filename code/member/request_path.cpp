@@ -95,8 +95,8 @@ RequestId RequestPath::submit(Request request, RequestContext context, Callback 
     to_.pending.fail(added, Error::stopped);
   } else if (const auto error = validate(added.request, core_.settings.max_txn_ops)) {
     to_.pending.fail(added, *error);
-  } else if (added.context.require_leader && is_leaderless()) {
-    to_.pending.fail(added, Error::no_leader);
+  } else if (const auto leaderless = check_leader(added)) {
+    to_.pending.fail(added, *leaderless);
   } else {
     trace_read(core_.raft.tracer(), added);
     advance(added);
@@ -127,20 +127,20 @@ void RequestPath::advance(PendingRequest& request) {
 // Serving such a state would let revisions, permissions and the store's size go backwards.
 bool RequestPath::is_replaying() const { return starts_behind_ && !to_.barrier.passed_once(); }
 
-// Clients give up after `no_leader`, so a member that has just started first looks for the leader.
-bool RequestPath::is_leaderless() const {
-  const bool starting =
-      is_replaying() && core_.ticks < core_.settings.raft.timing.election_timeout_max;
-  return !core_.raft.leader() && !starting;
+std::optional<Error> RequestPath::check_leader(const PendingRequest& request) const {
+  if (!request.context.require_leader) return std::nullopt;
+  return to_.leader_check.objection_to(request.request, is_replaying());
 }
 
-// The search has failed. Only a request that was never sent is certain to have no effect.
+// Checks again the requests that were allowed to wait for a leader. Only one that was never sent is
+// certain to have no effect.
 void RequestPath::tick() {
-  if (core_.ticks != core_.settings.raft.timing.election_timeout_max || !is_leaderless()) return;
-  to_.pending.for_each([this](PendingRequest& request) {
-    if (request.context.require_leader && request.attempt.number == 0) {
-      to_.pending.fail(request, Error::no_leader);
-    }
+  const bool search_ended = is_replaying() && core_.ticks == to_.leader_check.search_ticks();
+  if (!search_ended && !to_.leader_check.ends_streams(is_replaying())) return;
+  to_.pending.for_each([&](PendingRequest& request) {
+    const bool waited = search_ended || std::holds_alternative<KeepAliveRequest>(request.request);
+    if (!waited || request.attempt.number != 0) return;
+    if (const auto error = check_leader(request)) to_.pending.fail(request, *error);
   });
 }
 

@@ -8,10 +8,12 @@
 #include <expected>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "member/forwarder.h"
+#include "member/leader_check.h"
 #include "member/leader_transfer.h"
 #include "member/lessor.h"
 #include "member/member_changes.h"
@@ -37,6 +39,7 @@ class RequestPath {
     WatchDispatcher& watches;
     MemberChanges& member_changes;
     LeaderTransfer& transfer;
+    const LeaderCheck& leader_check;
   };
 
   RequestPath(Core& core, const Handlers& handlers);
@@ -56,7 +59,7 @@ class RequestPath {
   using Outcome = std::expected<Result, store::Error>;
 
   void advance(PendingRequest& request);
-  bool is_leaderless() const;
+  std::optional<store::Error> check_leader(const PendingRequest& request) const;
   bool must_catch_up(const PendingRequest& pending) const;
   void catch_up(PendingRequest& request);
   void fail(PendingRequest& request, store::Error error);

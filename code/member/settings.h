@@ -60,6 +60,9 @@ struct Settings {
   std::size_t max_inline_deletes = 10'000;  ///< a delete of more keys is finished in slices
   /// A read of more index entries becomes a Job.
   std::size_t max_inline_reads = store::max_small_read_entries;
+  /// A turn applies no further entry once it has spent this much. Writing one key costs 1, and
+  /// member/applier.cpp has the other costs. Must be at least 1.
+  std::uint64_t max_apply_cost = 4096;
   AutoCompaction auto_compaction = {};
   /// Applies to the transactions of this member's clients, and never to log entries.
   std::size_t max_txn_ops = 128;

@@ -15,9 +15,9 @@ struct WatchSink {
   /// Receives the next responses. No more follow until Member::acknowledge_watch(), so a slow
   /// client costs no memory. Each response has its own revision, which replaces the header's.
   std::function<void(const Header&, std::vector<store::WatchResponse>)> on_responses = {};
-  /// If set, it is called once when the member has had no leader for an election timeout. The
-  /// client should then try another member (etcd's `hasleader`). A member that is still catching
-  /// up after its start lets new watches time out instead.
+  /// If set, it is called once when the member has had no leader for three election timeouts,
+  /// unless it is starting or stopping. The client should then try another member (etcd's
+  /// `hasleader`).
   std::function<void()> on_leader_lost = {};
   /// A watch could not be created for a temporary reason, or the client must log in again
   /// (`user_empty`, `invalid_auth_token`). End the whole stream as unavailable, so that the client

@@ -161,6 +161,7 @@ Plan generate_plan(std::uint64_t seed) {
   plan.length = std::chrono::seconds(one_of(dice, {5, 8, 12, 12, 18, 28}));
   add_steps(dice, plan);
   vary_auto_compaction(dice, plan.cluster.member.auto_compaction);
+  if (dice.chance(40)) plan.cluster.member.max_apply_cost = one_of<std::uint64_t>(dice, {1, 1, 8});
   return plan;
 }
 
@@ -171,12 +172,12 @@ std::string describe_settings(const Plan& plan) {
       "  members: {}; slots: {}; authentication: {}; entries between snapshots: {}\n"
       "  quota: {} bytes; response limit: {} bytes; token TTL: {} s\n"
       "  watch batches: {} bytes; watch buffers: {} bytes per stream, {} in total\n"
-      "  inline deletes: {} keys; inline reads: {} keys; faults end by {}\n{}",
+      "  inline deletes: {} keys; inline reads: {} keys; apply cost: {}; faults end by {}\n{}",
       plan.cluster.members, member.max_slots, plan.auth ? "on" : "off",
       entries == 0 ? "unlimited" : std::to_string(entries), member.quota_bytes,
       member.max_response_bytes, member.token_ttl.count(), member.max_watch_batch_bytes,
       member.watch_buffers.per_stream, member.watch_buffers.total, member.max_inline_deletes,
-      member.max_inline_reads, in_seconds(plan.length),
+      member.max_inline_reads, member.max_apply_cost, in_seconds(plan.length),
       describe_auto_compaction(member.auto_compaction));
 }
 

@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include <chrono>
 #include <optional>
 #include <string>
 #include <vector>
@@ -49,6 +50,24 @@ void start_all(TestCluster& cluster) {
   for (Host& host : cluster.hosts()) cluster.start(host);
 }
 
+const RequestContext needs_leader{.require_leader = true};
+const InspectRequest login{
+    .privilege = Privilege::anyone, .linearizable = true, .starts_login = true};
+
+Millis election_timeout(const Host& host) {
+  return std::chrono::duration_cast<Millis>(host.settings.tick *
+                                            host.settings.raft.timing.election_timeout_min);
+}
+
+// Returns when the host has noticed that it has no leader.
+void isolate(TestCluster& cluster, Host& host, Millis duration = seconds(60)) {
+  for (const Host& other : cluster.hosts()) {
+    cluster.cut(other, host, duration);
+    cluster.cut(host, other, duration);
+  }
+  cluster.run_until([&] { return host.member->status().leader == 0; });
+}
+
 TEST(AnOutage, EndsTheStreamOfANewWatchWhichCanThenResume) {
   TestCluster cluster;
   Host& host = cluster.follower();
@@ -80,6 +99,71 @@ TEST(ARestartedMember, ReportsALostLeaderToWatchersOnlyAfterItHadOne) {
   for (const Host& other : cluster.hosts()) cluster.cut(other, host, seconds(60));
   cluster.run_for(seconds(10));
   EXPECT_TRUE(late.leader_lost);
+}
+
+TEST(AnIsolatedMember, EndsItsStreamsAfterThreeElectionTimeouts) {
+  for (const bool leads : {false, true}) {
+    TestCluster cluster;
+    Host& host = leads ? *cluster.leader() : cluster.follower();
+    const Watcher watcher(cluster, host, {});
+    isolate(cluster, host);
+    const Responses renewal = cluster.submit(host, KeepAliveRequest{1}, needs_leader);
+    EXPECT_EQ(error_of(cluster.call(host, login, needs_leader)), Error::no_leader);
+    cluster.run_for(3 * election_timeout(host) - Millis(200));
+    EXPECT_FALSE(watcher.leader_lost);
+    EXPECT_TRUE(renewal->empty());
+
+    cluster.run_for(Millis(400));
+    EXPECT_TRUE(watcher.leader_lost);
+    ASSERT_FALSE(renewal->empty());
+    EXPECT_EQ(error_of(renewal->front()), Error::no_leader);
+  }
+}
+
+TEST(AShortOutage, EndsNoStream) {
+  TestCluster cluster;
+  Host& host = cluster.follower();
+  cluster.call(host, WriteRequest{store::LeaseGrant{.id = 1, .ttl = 60}});
+  const Watcher watcher(cluster, host, {});
+  isolate(cluster, host, 3 * election_timeout(host));
+  const Response renewal = cluster.call(host, KeepAliveRequest{1}, needs_leader);
+  EXPECT_EQ(error_of(renewal), std::nullopt);
+  cluster.run_for(seconds(10));
+  EXPECT_FALSE(watcher.leader_lost);
+}
+
+TEST(AFounderThatNeverHadALeader, LetsWatchesAndLoginsWait) {
+  TestCluster cluster;
+  Host& host = cluster.follower();
+  crash_all(cluster);
+  host.disk = {};
+  cluster.start(host);
+  const Watcher watcher(cluster, host, {});
+  EXPECT_EQ(error_of(cluster.call(host, login, needs_leader)), Error::timeout);
+  EXPECT_FALSE(watcher.leader_lost);
+}
+
+TEST(ARestartedMember, DoesNotReportALostLeaderToLoginsOrRenewals) {
+  TestCluster cluster;
+  Host& host = cluster.follower();
+  crash_all(cluster);
+  cluster.start(host);
+  const Millis sent = cluster.now();
+  EXPECT_EQ(error_of(cluster.call(host, KeepAliveRequest{1}, needs_leader)), Error::timeout);
+  EXPECT_LT(cluster.now() - sent, 3 * election_timeout(host));
+  EXPECT_EQ(error_of(cluster.call(host, login, needs_leader)), Error::timeout);
+}
+
+TEST(AStoppingMember, NeverReportsALostLeader) {
+  TestCluster cluster;
+  Host& host = *cluster.leader();
+  const Watcher watcher(cluster, host, {});
+  isolate(cluster, host);
+  cluster.input(host, [](Member& member) { member.begin_shutdown(); });
+  cluster.run_for(seconds(10));
+  EXPECT_FALSE(watcher.leader_lost);
+  EXPECT_EQ(error_of(cluster.call(host, login, needs_leader)), Error::stopped);
+  EXPECT_EQ(error_of(cluster.call(host, KeepAliveRequest{1}, needs_leader)), Error::stopped);
 }
 
 TEST(AnOutage, EndsTheStreamIfTheMemberCannotLookUpTheToken) {

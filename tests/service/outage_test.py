@@ -6,6 +6,7 @@
 import contextlib
 import json
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -19,6 +20,7 @@ from grpc_cluster import GrpcCluster
 
 RAFTD = os.path.abspath(sys.argv[1])
 TIMED_OUT = Error("UNAVAILABLE", "etcdserver: request timed out")
+STOPPED = Error("UNAVAILABLE", "etcdserver: server stopped")
 WATCH = {"create_request": {"key": b"key", "start_revision": 1}}
 
 
@@ -37,6 +39,13 @@ def post(member, path, **request):
     with contextlib.closing(member.connection()) as connection:
         connection.request("POST", path, json.dumps(request))
         return connection.getresponse().status
+
+
+def pending_proposals(member):
+    with contextlib.closing(member.connection()) as connection:
+        connection.request("GET", "/metrics")
+        metrics = connection.getresponse().read().decode()
+    return int(re.search(r"^etcd_server_proposals_pending (\d+)", metrics, re.MULTILINE)[1])
 
 
 class OneMemberReturnsFirst(unittest.TestCase):
@@ -132,6 +141,26 @@ class OneMemberReturnsFirst(unittest.TestCase):
 
 
 class AMemberStops(unittest.TestCase):
+    def test_a_watcher_is_not_told_that_the_leader_is_lost_while_a_write_delays_the_stop(self):
+        # The write delays the stop by 2 s, which is five of these election timeouts.
+        cluster = GrpcCluster(self.addCleanup, RAFTD, "--heartbeat-interval", "40",
+                              "--election-timeout", "400").start()
+        last = cluster.leader()
+        client = cluster.client(last)
+        with client.stream("Watch", [("hasleader", "true")]) as watch, ThreadPoolExecutor() as pool:
+            watch.send(**WATCH)
+            watch.receive()
+            for member in cluster.members:
+                if member is not last:
+                    member.stop(signal.SIGKILL)
+            write = pool.submit(client.attempt, "Put", key=b"other")
+            wait_until(lambda: pending_proposals(last) == 1)
+            self.assertEqual(last.stop(), 0)
+            self.assertEqual(write.result(), STOPPED)
+            with self.assertRaises(RequestFailed) as ended:
+                watch.receive()
+            self.assertEqual(ended.exception.error, STOPPED)
+
     def test_open_and_new_watch_streams_end_as_unavailable(self):
         cluster = GrpcCluster(self.addCleanup, RAFTD, size=1)
         (member,) = cluster.members

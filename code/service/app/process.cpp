@@ -108,6 +108,7 @@ std::expected<std::unique_ptr<Process>, std::string> Process::start(
 
 Process::~Process() {
   if (!ports_) return;
+  runtime_->post([](member::Member& member) { member.begin_shutdown(); });
   hand_over();
   // A member that has failed cannot finish its requests.
   runtime_->post([](member::Member& member) {

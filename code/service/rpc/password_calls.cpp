@@ -33,6 +33,9 @@ Unary* PasswordCalls::authenticate(ClientCall& call,
   // A client may send its expired token along with the password.
   member::RequestContext context = backend_.context_of(call);
   context.credentials = member::Anonymous{};
+  // As in etcd, `hasleader` counts only when the call arrives.
+  const member::RequestContext on_arrival = context;
+  context.require_leader = false;
   const auto look_up = [this, &request, &response, &call,
                         context](const member::Response& caught_up) {
     if (!caught_up.result) return call.finish(login_status(caught_up.result.error()));
@@ -48,12 +51,9 @@ Unary* PasswordCalls::authenticate(ClientCall& call,
     if (passwords_.add(password_job(call, check))) return;
     call.finish(login_status(store::Error::too_many_requests));
   };
-  backend_.runtime().post([context, look_up](member::Member& member) mutable {
-    // After a restart of the whole cluster, `no_leader` would close the client's watches too.
-    if (member.status().leader_changes == 0) context.require_leader = false;
-    const member::InspectRequest catch_up{member::Privilege::anyone, /*linearizable=*/true};
-    member.submit(catch_up, std::move(context), look_up);
-  });
+  const member::InspectRequest catch_up{
+      .privilege = member::Privilege::anyone, .linearizable = true, .starts_login = true};
+  backend_.runtime().submit(catch_up, on_arrival, look_up);
   return reactor;
 }
 

@@ -81,6 +81,10 @@ EARLY_CHANGES = Difference("Changes after a restart")
 LEADER_CHANGE = Difference("Requests during a leader change")  # ../follower_test.py
 RESPONSE_SIZE = Difference("Response size")  # ../large_response_test.py
 LEASE_CHECKPOINTS = Difference("Lease checkpoints")  # ../lease_faults_test.py
+# ../outage_test.py and ../../member/outage_test.cpp
+NO_LEADER_WHILE_RUNNING = Difference("`hasleader` without a leader")
+NO_LEADER_WHILE_STARTING = Difference("`hasleader` during startup")
+NO_LEADER_WHILE_STOPPING = Difference("`hasleader` during shutdown")
 HTTP_RENEWALS = Difference("Renewals in one HTTP request")
 SNAPSHOT_FORMAT = Difference("Snapshot format")  # ../backup_test.py
 DEFRAGMENT = Difference("Defragment")
