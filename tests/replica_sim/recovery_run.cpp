@@ -218,7 +218,9 @@ class RecoveryRun {
     if (!plan) return fail(Guarantee::recovery, plan.error());
     count("calls that found the recovery finished", plan->copy.empty());
     const std::size_t total = plan->begin.size() + plan->copy.size() + plan->commit.size();
-    std::size_t budget = interrupt ? dice_.number(0, total) : total;
+    // A uniform choice would rarely end between the last rename and its sync.
+    const std::size_t earliest = dice_.chance(30) ? total - 1 : 0;
+    std::size_t budget = interrupt ? dice_.number(earliest, total) : total;
     cluster_.note("perform {} of the recovery's {} disk operations", budget, total);
     if (!perform_up_to(plan->begin, root_, budget) || !perform_up_to(plan->copy, log_, budget) ||
         !perform_up_to(plan->commit, root_, budget)) {
