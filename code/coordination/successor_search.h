@@ -17,7 +17,8 @@ class SuccessorSearch {
   /// If this server leads, makes one attempt to transfer. Call it again to retry.
   void start();
   /// Call it once per turn.
-  void poll();
+  /// @param avoided  voters to choose only if no other one responds in time
+  void poll(ServerSet avoided = {});
 
  private:
   struct Search {
@@ -25,7 +26,7 @@ class SuccessorSearch {
     LogIndex commit_index = {};  // when the search began
   };
 
-  void choose_successor(Search search);
+  void choose_successor(Search search, ServerSet avoided);
 
   LocalServer& server_;
   PeerProbe& probe_;

@@ -9,10 +9,12 @@ namespace {
 
 constexpr std::int64_t averaged_commands = 256;
 constexpr std::uint64_t initial_window = 16;  // until the first command has been timed
+constexpr std::uint64_t max_window = 8192;    // the next commands may be slower than the last ones
 
 }  // namespace
 
 void ApplyPacer::begin_turn() {
+  interrupted_at_ = behind_ ? std::optional(now_) : std::nullopt;
   slice_start_.reset();
   behind_ = false;
 }
@@ -32,26 +34,28 @@ std::optional<std::string> ApplyPacer::apply(const Entry& entry, MachineAdapter&
 }
 
 void ApplyPacer::end_turn(const Log& log, LogIndex applied, LogIndex committed) {
-  if (slice_start_) measured_time_ += now_ - *slice_start_;
+  // Queries, callbacks and I/O between two slices also delay the waiting commands.
+  if (slice_start_) measured_time_ += now_ - interrupted_at_.value_or(*slice_start_);
   if (measured_commands_ > averaged_commands) {
     measured_time_ = measured_time_ * averaged_commands / measured_commands_;
     measured_commands_ = averaged_commands;
   }
+  far_behind_ = behind_ && committed.value - applied.value > 4 * (commands_per_queue_time() + 1);
   full_ =
       behind_ && coordination::backlog_exceeds(log, applied, committed, pacing_.max_backlog_entries,
                                                pacing_.max_backlog_bytes);
 }
 
 std::uint64_t ApplyPacer::room(std::uint64_t unapplied) const {
-  if (full_) return 0;
-  std::uint64_t window = initial_window;
-  if (measured_commands_ > 0) {
-    const auto average = std::max(measured_time_ / measured_commands_, std::chrono::nanoseconds(1));
-    // With two, the next command is replicated while one is applied.
-    window =
-        std::max<std::uint64_t>(2, static_cast<std::uint64_t>(pacing_.max_queue_time / average));
-  }
-  return window - std::min(window, unapplied);
+  // With two, the next command is replicated while one is applied.
+  const std::uint64_t window = std::clamp<std::uint64_t>(commands_per_queue_time(), 2, max_window);
+  return full_ ? 0 : window - std::min(window, unapplied);
+}
+
+std::uint64_t ApplyPacer::commands_per_queue_time() const {
+  if (measured_commands_ == 0) return initial_window;
+  const auto average = std::max(measured_time_ / measured_commands_, std::chrono::nanoseconds(1));
+  return static_cast<std::uint64_t>(pacing_.max_queue_time / average);
 }
 
 }  // namespace raft::net

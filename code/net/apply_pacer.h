@@ -44,19 +44,25 @@ class ApplyPacer : public NoOnlooker {
 
   /// Whether the last turn left entries that it could have applied.
   bool behind() const { return behind_; }
+  /// Whether those entries will take several times `max_queue_time` to apply.
+  bool far_behind() const { return far_behind_; }
   /// Whether the entries that wait to be applied exceed a limit on memory.
   bool full() const { return full_; }
   /// How many commands a leader may append after this many entries that it has not applied.
   std::uint64_t room(std::uint64_t unapplied) const;
 
  private:
+  std::uint64_t commands_per_queue_time() const;
+
   Pacing pacing_;
   std::optional<std::chrono::nanoseconds> slice_start_;
-  std::chrono::nanoseconds now_{0};  // after the latest command
+  std::chrono::nanoseconds now_{0};                         // after the latest command
+  std::optional<std::chrono::nanoseconds> interrupted_at_;  // if the previous turn left entries
   bool behind_ = false;
+  bool far_behind_ = false;
   bool full_ = false;
 
-  // Their ratio is a moving average of a command's time.
+  // Their ratio is a moving average of the time from one command to the next.
   std::chrono::nanoseconds measured_time_{0};
   std::int64_t measured_commands_ = 0;
 };

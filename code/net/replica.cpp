@@ -158,11 +158,11 @@ std::expected<void, std::string> Replica::Impl::start(const storage::LogOwner& o
   const auto port = transport_->listen(local);
   if (!port) return std::unexpected("cannot listen on " + local + ": " + port.error());
   loop_.post([this] { thread_ = std::this_thread::get_id(); });
-  running_ = true;
   loop_.start({.tick_interval = tick_interval(options_),
                .on_tick = [this] { core_.tick(); },
                .on_turn = [this] { return turn(); },
                .on_missed_ticks = [this](std::uint64_t count) { core_.missed_ticks(count); }});
+  running_ = true;
   return {};
 }
 

@@ -61,7 +61,7 @@ void ReplicaCore::Impl::advance() {
   start_attempts();
   settle_change();  // before the next change can replace the configuration
   change_queue_.poll();
-  successor_.poll();
+  successor_.poll(voters_to_avoid());
   RaftServer::Outputs outputs;
   server_.onlooker().begin_turn();
   server_.proceed(outputs);
@@ -70,6 +70,9 @@ void ReplicaCore::Impl::advance() {
   if (const auto& error = server_.stopped()) return stop(error->text);
   if (leads()) led_term_ = term();
   out_.disk = std::move(outputs.disk);
+  if (pacer().far_behind() && !outputs.messages.empty() && knows_leader() && !leads()) {
+    out_.frames.emplace_back(leader(), encode(backlog_notice));
+  }
   for (Message& message : outputs.messages) {
     const ReplicaId receiver = message.to_member.value;
     const std::string datagram = wire::encode({.cluster = settings_.log.owner.cluster,
@@ -117,6 +120,17 @@ ServerSet ReplicaCore::Impl::connected_slots() const {
     if (const auto peer = find_peer(id)) slots.add(*peer);
   }
   return slots;
+}
+
+// As the leader, a replica that is far behind could answer nothing until it had caught up.
+ServerSet ReplicaCore::Impl::voters_to_avoid() const {
+  ServerSet avoided;
+  for (const auto& [peer, until] : far_behind_until_) {
+    if (now_ < until) avoided.add(peer);
+  }
+  if (avoided.empty()) return avoided;
+  const ServerSet others = (connected_slots() & configuration().voters).without(slot());
+  return avoided.contains_all(others) ? ServerSet{} : avoided;
 }
 
 void ReplicaCore::Impl::update_peers() {

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -101,6 +102,7 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
   void note_contact(ReplicaId id);
   ServerSet slots_to_dial() const;
   ServerSet connected_slots() const;
+  ServerSet voters_to_avoid() const;
 
   RequestId accept(Request request, std::optional<PendingRequests::Origin> origin);
   bool receive_raft(ReplicaId sender, std::string_view datagram);
@@ -139,6 +141,7 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
   coordination::PeerProbe probe_{*this, 0};
   coordination::SuccessorSearch successor_{*this, probe_};
   coordination::ChangeQueue change_queue_{*this, probe_, successor_};
+  std::map<ServerId, std::uint64_t> far_behind_until_;  // a tick, after a follower's notice
   GracefulStop graceful_stop_{*this, successor_};
   std::string stop_reason_;
   struct StartedChange {

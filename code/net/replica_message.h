@@ -8,6 +8,9 @@
 ///
 /// The leader copies `request` into its response. If the highest bit is set, the number is an
 /// AttemptTag. Release 5fd52e7f never sets that bit, and gives the number no meaning.
+///
+/// A response to request 0 is a follower's notice that its state machine is far behind. Releases
+/// before 0.8 ignore it.
 
 #include <cstdint>
 #include <optional>
@@ -62,6 +65,8 @@ struct ResponseFrame {
   Outcome outcome = Outcome::applied;
   std::string_view bytes = {};  ///< the result or the reason
 };
+
+inline constexpr ResponseFrame backlog_notice{0, ResponseFrame::Outcome::retry};
 
 using ReplicaFrame = std::variant<RaftFrame, ForwardFrame, ResponseFrame>;
 

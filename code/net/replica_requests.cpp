@@ -86,6 +86,10 @@ void ReplicaCore::Impl::receive_forwarded(ReplicaId sender, ForwardFrame frame) 
 }
 
 void ReplicaCore::Impl::receive_response(ReplicaId sender, const ResponseFrame& response) {
+  if (response.id == backlog_notice.id) {
+    far_behind_until_[slot_of(sender)] = now_ + timing().election_timeout_min / 2;
+    return;
+  }
   const InFlight* const found = find_attempt(response.id);
   if (found == nullptr || found->receiver != sender) return;
   const RequestId id = end_attempt(response.id);

@@ -132,6 +132,28 @@ TEST(ABacklog, EndsSoonAfterAnOverloadDuringWhichMostCallsWereUseful) {
   EXPECT_EQ(applied(cluster.leader()), before);
 }
 
+TEST(ABacklog, LeavesNoOutcomeUnknownWhileQueriesTakeMostOfTheTime) {
+  Cluster cluster(1ms);
+  cluster.leader().query_time = 20ms;
+  cluster.submit(cluster.leader(), Kind::read, 10, true);
+  for (int i = 0; i < 100; ++i) {
+    cluster.submit(cluster.leader(), Kind::propose, 100);
+    cluster.run(100ms);
+  }
+  EXPECT_GT(cluster.rejected, 0);
+  EXPECT_EQ(cluster.unknown, 0);
+}
+
+TEST(ABacklog, IsLimitedAtALeaderWhoseCommandsSuddenlyGetSlow) {
+  Cluster cluster(0ms);
+  cluster.submit(cluster.leader(), Kind::propose, 1000);
+  cluster.run(1s);
+  cluster.leader().max_call_time = 2ms;
+  cluster.submit(cluster.leader(), Kind::propose, 20'000);
+  cluster.run(request_timeout + 20ms);
+  EXPECT_GT(cluster.rejected, 11'000);  // about 8,192 have entered the log
+}
+
 TEST(ABacklog, CostsNoLeaderAfterARestartOfTheCluster) {
   Cluster cluster(0ms);
   cluster.submit(cluster.leader(), Kind::propose, 9000);
@@ -196,6 +218,20 @@ TEST(AStoppingLeader, LetsWritesResumeWithinATenthOfAnElectionTimeout) {
     EXPECT_GT(cluster.succeeded, 0) << seed;
     EXPECT_EQ(cluster.rejected + cluster.unknown, 0) << seed;
     EXPECT_EQ(cluster.elections(), 1U) << seed;
+  }
+}
+
+TEST(AStoppingLeader, PrefersASuccessorWithoutABacklog) {
+  for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+    Cluster cluster(0ms, seed);
+    Replica& current = cluster.follower(2);
+    cluster.follower().max_call_time = 2ms;
+    current.slow_disk_latency = 20ms;  // so that it replies last
+    current.slow_disk_until = 1h;
+    cluster.submit(cluster.leader(), Kind::propose, 3000);
+    cluster.run(Millis(500 + 13 * seed));
+    EXPECT_LE(cluster.stop(cluster.leader()), election_timeout / 5);
+    EXPECT_TRUE(current.leads()) << seed;
   }
 }
 

@@ -26,6 +26,7 @@ class SimulatedReplicas::Store final : public net::StateMachine {
   }
   std::string query(std::string_view key) const override {
     take_time();
+    replica_.turn_time += replica_.query_time;
     return values_.get(key);
   }
   std::string snapshot() const override { return commands_; }

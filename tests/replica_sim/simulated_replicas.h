@@ -38,6 +38,7 @@ struct Replica : Machine {
   std::map<net::ReplicaId, std::uint64_t> dialed = {};  ///< the peer's incarnation, or 0
 
   Millis max_call_time{0};  ///< each apply() and query() takes from half of this to all of it
+  Millis query_time{0};     ///< what query() takes in addition
   Millis turn_time{0};      ///< of the calls in the current turn
   Millis longest_turn{0};
 
