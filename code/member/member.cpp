@@ -193,6 +193,7 @@ Outputs& Member::proceed(Time now) {
   Components& parts = *parts_;
   Core& core = parts.core;
   core.now = now;
+  if (parts.ticked) parts.pending.expire_by_clock();
   for (PeerMessage& message : std::exchange(core.loopback, {})) parts.receive(core.id, message);
 
   parts.batch.flush();

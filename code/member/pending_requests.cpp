@@ -52,6 +52,17 @@ void PendingRequests::expire() {
   });
 }
 
+void PendingRequests::expire_by_clock() {
+  const auto now = core_.now.monotonic;
+  const auto timeout = core_.duration_of(core_.settings.request_timeout);
+  for (; !arrivals_.empty() && now - arrivals_.front().first > timeout; arrivals_.pop_front()) {
+    while (oldest() <= arrivals_.front().second) {
+      fail(requests_.begin()->second, store::Error::timeout);
+    }
+  }
+  if (!requests_.empty()) arrivals_.emplace_back(now, last_id_);
+}
+
 void PendingRequests::deliver() {
   for (auto& [callback, response] : std::exchange(responses_, {})) callback(std::move(response));
 }

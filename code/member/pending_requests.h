@@ -2,8 +2,10 @@
 /// @file
 /// The one table of requests that a member has started and not yet answered.
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <expected>
 #include <map>
 #include <optional>
@@ -62,6 +64,9 @@ class PendingRequests {
   }
   /// Fails the requests whose deadline has passed.
   void expire();
+  /// Fails the requests that are older than Settings::request_timeout by the clock. Long turns make
+  /// the member miss ticks, which would delay expire(). Call it after setting Core::now.
+  void expire_by_clock();
 
   /// Runs the callbacks of the queued responses.
   void deliver();
@@ -81,6 +86,8 @@ class PendingRequests {
   std::map<RequestId, PendingRequest> requests_;
   std::vector<std::pair<Callback, Response>> responses_;
   RequestId last_id_ = 0;
+  // Each has a time, and the last request that had arrived by then.
+  std::deque<std::pair<std::chrono::milliseconds, RequestId>> arrivals_;
   std::size_t command_bytes_ = 0;
   std::size_t proposals_ = 0;
   std::uint64_t failed_proposals_ = 0;

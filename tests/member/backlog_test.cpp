@@ -154,6 +154,23 @@ TEST(ALeaderWithABacklog, KeepsLeadingAndRespondsOnTime) {
   EXPECT_EQ(leader.member->status().term, term);
 }
 
+TEST(AMemberWithLongTurns, TimesOutRequestsOnTime) {
+  TestCluster cluster;
+  Host& host = *cluster.leader();
+  cluster.crash(cluster.follower(), false);
+  cluster.crash(cluster.follower(), false);
+  const Millis sent = cluster.now();
+  const Responses write = cluster.submit(host, WriteRequest{store::Put{"k", "v"}});
+  // It misses three ticks of every four.
+  while (write->empty() && cluster.now() - sent < seconds(30)) {
+    cluster.pause(host, Millis(300));
+    cluster.run_for(Millis(400));
+  }
+  EXPECT_EQ(error_of(write->at(0)), store::Error::timeout);
+  EXPECT_GE(cluster.now() - sent, seconds(5));
+  EXPECT_LE(cluster.now() - sent, seconds(6));
+}
+
 TEST(ALeaderWithABacklog, RejectsWritesAboveTheLimit) {
   ClusterSettings settings = slow_turns(1);
   settings.member.raft.limits.entries_uncommitted = 100;
