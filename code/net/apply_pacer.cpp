@@ -13,14 +13,16 @@ constexpr std::uint64_t max_window = 8192;    // the next commands may be slower
 
 }  // namespace
 
-void ApplyPacer::begin_turn() {
+void ApplyPacer::begin_turn(bool slow_down) {
+  slow_down_ = slow_down && !far_behind_;
+  paused_ = slow_down_ && pacing_.clock() < paused_until_;
   interrupted_at_ = behind_ ? std::optional(now_) : std::nullopt;
   slice_start_.reset();
   behind_ = false;
 }
 
 bool ApplyPacer::can_apply(const Entry& /*entry*/, const MachineAdapter& /*machine*/) {
-  behind_ = slice_start_ && now_ - *slice_start_ >= pacing_.time_slice;
+  behind_ = paused_ || (slice_start_ && now_ - *slice_start_ >= pacing_.time_slice);
   return !behind_;
 }
 
@@ -40,7 +42,13 @@ void ApplyPacer::end_turn(const Log& log, LogIndex applied, LogIndex committed) 
     measured_time_ = measured_time_ * averaged_commands / measured_commands_;
     measured_commands_ = averaged_commands;
   }
-  far_behind_ = behind_ && committed.value - applied.value > 4 * (commands_per_queue_time() + 1);
+  // Recent idle time counts as a pause, so a light load is not delayed.
+  if (slice_start_ && slow_down_) {
+    paused_until_ =
+        std::max(paused_until_, now_ - pacing_.max_queue_time) + (now_ - *slice_start_) * 3 / 2;
+  }
+  const std::uint64_t threshold = (far_behind_ ? 1 : 2) * (commands_per_queue_time() + 1);
+  far_behind_ = behind_ && committed.value - applied.value > threshold;
   full_ =
       behind_ && coordination::backlog_exceeds(log, applied, committed, pacing_.max_backlog_entries,
                                                pacing_.max_backlog_bytes);

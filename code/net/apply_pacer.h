@@ -34,17 +34,21 @@ class ApplyPacer : public NoOnlooker {
  public:
   void configure(Pacing pacing) { pacing_ = std::move(pacing); }
 
-  /// Call these before and after each Server::proceed().
-  void begin_turn();
+  /// Call this before each Server::proceed().
+  /// @param slow_down  whether to leave the state machine idle for a third of the time
+  void begin_turn(bool slow_down);
+  /// Call this after it.
   void end_turn(const Log& log, LogIndex applied, LogIndex committed);
 
-  /// False once the turn's time slice is used up.
+  /// False once the turn's time slice is used up, and during a pause.
   bool can_apply(const Entry& entry, const MachineAdapter& machine);
   std::optional<std::string> apply(const Entry& entry, MachineAdapter& machine);
 
   /// Whether the last turn left entries that it could have applied.
   bool behind() const { return behind_; }
-  /// Whether those entries will take several times `max_queue_time` to apply.
+  /// Whether it left them in order to slow down.
+  bool paused() const { return paused_; }
+  /// True from when those entries need twice `max_queue_time`, until they need less than that time.
   bool far_behind() const { return far_behind_; }
   /// Whether the entries that wait to be applied exceed a limit on memory.
   bool full() const { return full_; }
@@ -58,6 +62,9 @@ class ApplyPacer : public NoOnlooker {
   std::optional<std::chrono::nanoseconds> slice_start_;
   std::chrono::nanoseconds now_{0};                         // after the latest command
   std::optional<std::chrono::nanoseconds> interrupted_at_;  // if the previous turn left entries
+  bool slow_down_ = false;
+  std::chrono::nanoseconds paused_until_{0};
+  bool paused_ = false;
   bool behind_ = false;
   bool far_behind_ = false;
   bool full_ = false;

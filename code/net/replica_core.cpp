@@ -63,7 +63,8 @@ void ReplicaCore::Impl::advance() {
   change_queue_.poll();
   successor_.poll(voters_to_avoid());
   RaftServer::Outputs outputs;
-  server_.onlooker().begin_turn();
+  // A follower that applies commands only as fast as its leader would never catch up.
+  server_.onlooker().begin_turn(leads() && !graceful_stop_.begun() && !far_behind_voters().empty());
   server_.proceed(outputs);
   server_.onlooker().end_turn(node().log, server_.executed(), commit_index());
   if (server_.machine().failed()) return stop(restore_failed);
@@ -122,12 +123,17 @@ ServerSet ReplicaCore::Impl::connected_slots() const {
   return slots;
 }
 
+ServerSet ReplicaCore::Impl::far_behind_voters() const {
+  ServerSet peers;
+  for (const auto& [peer, until] : far_behind_until_) {
+    if (now_ < until) peers.add(peer);
+  }
+  return peers & configuration().voters;
+}
+
 // As the leader, a replica that is far behind could answer nothing until it had caught up.
 ServerSet ReplicaCore::Impl::voters_to_avoid() const {
-  ServerSet avoided;
-  for (const auto& [peer, until] : far_behind_until_) {
-    if (now_ < until) avoided.add(peer);
-  }
+  const ServerSet avoided = far_behind_voters();
   if (avoided.empty()) return avoided;
   const ServerSet others = (connected_slots() & configuration().voters).without(slot());
   return avoided.contains_all(others) ? ServerSet{} : avoided;
@@ -256,7 +262,8 @@ ReplicaCore::Outputs ReplicaCore::proceed() {
 
 bool ReplicaCore::busy() const {
   if (impl_->stopped_) return false;
-  return impl_->server_.begins_snapshot() || impl_->pacer().behind() || !impl_->queries_.empty() ||
+  const bool can_apply = impl_->pacer().behind() && !impl_->pacer().paused();
+  return impl_->server_.begins_snapshot() || can_apply || !impl_->queries_.empty() ||
          (impl_->pending_.has_held() && impl_->room_for_commands() > 0);
 }
 

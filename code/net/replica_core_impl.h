@@ -102,6 +102,7 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
   void note_contact(ReplicaId id);
   ServerSet slots_to_dial() const;
   ServerSet connected_slots() const;
+  ServerSet far_behind_voters() const;
   ServerSet voters_to_avoid() const;
 
   RequestId accept(Request request, std::optional<PendingRequests::Origin> origin);

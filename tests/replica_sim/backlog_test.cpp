@@ -198,6 +198,21 @@ TEST(ABacklog, StaysWithinItsLimitAtAFollowerThatCatchesUp) {
   }
 }
 
+TEST(ABacklog, ShrinksAtARestartedFollowerAlthoughTheLoadNeverPauses) {
+  Cluster cluster(2ms);
+  cluster.submit(cluster.leader(), Kind::propose, 500, true);
+  cluster.run(3s);
+  Replica& restarted = cluster.follower();
+  cluster.stop(restarted);
+  cluster.replicas.start(restarted);
+  cluster.run(13s);  // it has three seconds of log to apply again
+  EXPECT_LT(applied(cluster.leader()), applied(restarted) + 200);
+  const int before = cluster.succeeded;
+  cluster.run(3s);
+  EXPECT_GT(cluster.succeeded - before, 1800);  // the leader is back at full speed
+  EXPECT_EQ(cluster.rejected + cluster.unknown, 0);
+}
+
 TEST(AStoppingLeader, LetsWritesResumeWithinATenthOfAnElectionTimeout) {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     Cluster cluster(Millis(seed % 3), seed, seed % 2 == 0 ? 3 : 5);
