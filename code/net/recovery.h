@@ -16,6 +16,7 @@ struct RecoveredLog {
   std::uint64_t last_term = 0;   ///< The term of the last entry.
   std::uint64_t last_index = 0;  ///< The index of the last entry.
 
+  /// Compares the terms first, and then the indexes.
   friend auto operator<=>(const RecoveredLog&, const RecoveredLog&) = default;
 };
 
