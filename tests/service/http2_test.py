@@ -107,7 +107,9 @@ class WithoutTls(SingleMember):
 
         for url, expected in ((self.member.client_url, "2 415"), (self.member.peer_url, "2 404")):
             self.assertEqual(curl(url + "/readyz"), expected)
-            self.assertEqual(curl(url + "/v3/kv/put", "--data", PUT), expected)
+            self.assertEqual(curl(url + "/v3/kv/put", "--request", "POST"), expected)
+            # curl 7.88 discards a response that ends the stream before it has sent its body.
+            self.assertIn(curl(url + "/v3/kv/put", "--data", PUT), (expected, "0 000"))
         self.assertEqual(self.count("key"), 0)
         # These ports have only HTTP/1, which TLS negotiates.
         for url in (self.member.http_url, metrics):
