@@ -53,8 +53,10 @@ def mypy(root: Path, names: Sequence[str], _: Path) -> list[Job]:
     def check(folder: str) -> str:
         files = [name for name in names if os.path.dirname(name) == folder]
         cache = root / "build/lint/mypy" / folder
+        # As in Python, a script's own folder comes before those in mypy.ini.
+        environment = {**os.environ, "MYPYPATH": folder}
         return failure(run([sys.executable, "-m", "mypy", "--config-file", HERE / "mypy.ini",
-                            "--cache-dir", cache, "--", *files], root))
+                            "--cache-dir", cache, "--", *files], root, environment))
 
     return [partial(check, folder) for folder in sorted({os.path.dirname(name) for name in names})]
 

@@ -20,7 +20,8 @@ COMMANDS = {"git": "git", "clang-format-19": "clang-format-19", "clang-tidy-22":
             "clang-22": "clang-22", "shellcheck": "shellcheck", "nodejs": "node", "npm": "npm"}
 MODULES = {"python3-flake8": "flake8", "python3-mypy": "mypy"}
 # clang-tidy also parses programs that the default tests don't build, so it needs their headers.
-HEADERS = {"libnghttp2-dev": Path("/usr/include/nghttp2/nghttp2.h")}
+HEADERS = {"libnghttp2-dev": Path("/usr/include/nghttp2/nghttp2.h"),
+           "libraft-dev": Path("/usr/include/raft/uv.h"), "libuv1-dev": Path("/usr/include/uv.h")}
 ACTIONLINT_VERSION = "1.7.12"
 
 

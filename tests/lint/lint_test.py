@@ -7,6 +7,7 @@ import os
 import re
 import shutil
 import tempfile
+import tomllib
 import unittest
 from pathlib import Path
 from unittest import mock
@@ -141,6 +142,13 @@ class Checks(ConfiguredTest):
         status, printed = self.lint([*CLEAN, *OLD])
         self.assertEqual(status, 0, printed)
         self.assertEqual(set(re.findall(r"^(\S+): passed", printed, re.MULTILINE)), TOOLS)
+
+    def test_mypy_imports_from_the_folder_of_a_script_first(self):
+        self.write({"docs/numbers_table.py": "TWO = 2\n",  # mypy.ini puts docs/ on the path
+                    "tools/numbers_table.py": "ONE = 1\n",
+                    "tools/script.py": "from numbers_table import ONE\n\nprint(ONE)\n"})
+        status, printed = self.lint(["tools/script.py"])
+        self.assertEqual(status, 0, printed)
 
     def test_clang_tidy_rejects_files_that_share_a_translation_unit(self):
         names = ["code/divide.cpp", "code/null.h"]
@@ -344,6 +352,20 @@ class Exemptions(RepositoryTest):
 
 
 class Apt(unittest.TestCase):
+    def test_it_installs_every_library_that_only_other_areas_need(self):
+        # Linting the sources would not show a gap on a machine where those areas have run.
+        def libraries(text):
+            return dict(re.findall(r"([\w+.-]+):<(.+?)>", text))
+
+        known = libraries((lint.ROOT / "code/learn/packages.sh").read_text(encoding="utf-8"))
+        areas = tomllib.loads((lint.ROOT / "tests/runner/tiers.toml").read_text(encoding="utf-8"))
+        script = ('. code/learn/packages.sh && . code/learn/test_packages.sh && '
+                  'packages_for_tests "$@"')
+        needs = areas["lint"]["needs"]
+        provided = libraries(output(["bash", "-c", script, "-", *needs], lint.ROOT))
+        self.assertEqual(install.HEADERS, {package: Path("/usr/include", known[package])
+                                           for package in known.keys() - provided.keys()})
+
     def test_it_waits_for_a_lock_and_reports_other_errors(self):
         marker = Path(self.enterContext(tempfile.TemporaryDirectory()), "tried")
         apt = ('mkdir "$0" 2>/dev/null && echo "E: Could not get lock x. It is held by process 7"'
