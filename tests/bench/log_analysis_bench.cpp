@@ -21,7 +21,7 @@ void logs_random(benchmark::State& state, std::size_t servers, std::size_t terms
   std::mt19937_64 random(1);
   std::vector<double> milliseconds;
   int undecided = 0;
-  for (auto _ : state) {
+  while (state.KeepRunning()) {
     const auto drawing = log_analysis::random_drawing(random, servers, terms);
     const std::clock_t start = std::clock();
     const auto analysis = analyze(drawing).value();
@@ -36,7 +36,7 @@ void logs_random(benchmark::State& state, std::size_t servers, std::size_t terms
 }
 
 void logs_one(benchmark::State& state, const char* text, Verdict expected) {
-  for (auto _ : state) {
+  while (state.KeepRunning()) {
     const auto analysis = analyze(log_analysis::parse_drawing(text).value()).value();
     ensure(analysis.verdict == expected, "the expected verdict");
     benchmark::DoNotOptimize(report_text(analysis));

@@ -20,9 +20,9 @@ inline void check_replay(const Analysis& analysis) {
   // The scenario's own expectations come from the same code, so look at the logs too.
   Server server = 0;
   for (const ServerId id : run.stage().servers()) {
+    const View view = run.stage().view(id);
     Log terms;
-    for (const Entry& entry : run.stage().view(id).log->entries())
-      terms.push_back(entry.term.value);
+    for (const Entry& entry : view.log->entries()) terms.push_back(entry.term.value);
     EXPECT_EQ(terms, analysis.drawing.logs[server++].value_or(terms)) << text;
   }
 }
