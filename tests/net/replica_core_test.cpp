@@ -440,6 +440,7 @@ TEST(ReplicaCore, stops_when_the_disk_fails) {
   EXPECT_EQ(rejection(cluster.call(leader, command("x"))), "unknown");
   const auto reason = cluster.processes.at(leader).core->status().stopped;
   EXPECT_EQ(rejection(cluster.call(leader, command("y"))), reason);
+  EXPECT_TRUE(cluster.call(leader, command("z")).error().permanent);
 }
 
 TEST(ReplicaCore, stops_when_the_state_machine_rejects_a_snapshot) {

@@ -202,7 +202,8 @@ TEST_F(Replicas, complete_every_request_when_they_stop) {
   replica.propose("x", [&](Result result) { pending = std::move(result); });
   replica.stop();
   const Result expected = std::unexpected(Error{Error::Kind::rejected, "the replica has stopped"});
-  EXPECT_EQ(pending, expected);
+  ASSERT_EQ(pending, expected);
+  EXPECT_TRUE(pending.error().permanent);
   EXPECT_EQ(replica.propose("y"), expected);
   EXPECT_TRUE(replica.status().stopped);
 }
@@ -281,7 +282,9 @@ TEST_F(Replicas, reject_a_blocking_call_from_a_callback) {
   Replica& replica = start(options(1, 1));
   std::promise<Result> nested;
   replica.read("", [&](const Result&) { nested.set_value(replica.propose("x")); });
-  EXPECT_THAT(nested.get_future().get().error().message, HasSubstr("deadlock"));
+  const Error error = nested.get_future().get().error();
+  EXPECT_THAT(error.message, HasSubstr("deadlock"));
+  EXPECT_TRUE(error.permanent);
   replica.stop();
 }
 
