@@ -80,6 +80,11 @@ onPage('the address has the drawing and its last term', {}, async (page) => {
   assert.equal(await page.locator('textarea').inputValue(), typed);
 });
 
+onPage('a link to a section ends at that section', { hash: '#the-last-term' }, async (page) => {
+  const { y } = await page.locator('#the-last-term').boundingBox();
+  assert.ok(y > -1 && y < 100, `the section starts ${y} px below the top`);
+});
+
 onPage('a mistake replaces the answer, and stays text', { hash: '#logs=1+<img>' }, async (page) => {
   assert.match(await verdict(page), /^Log 1: cannot read '<img>'/);
   assert.equal(await page.locator('.log-checker :is(img, table, a)').count(), 0);

@@ -170,6 +170,8 @@ async function start(root) {
       if (shared) page.show(shared);
     });
     await page.show(readFragment(location.hash) ?? first);
+    // The answer has pushed down the section that a link may have scrolled to.
+    document.querySelector(':target')?.scrollIntoView();
   } catch (error) {
     root.ariaBusy = 'false';
     root.replaceChildren(h('p', {},
