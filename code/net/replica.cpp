@@ -309,7 +309,8 @@ std::expected<std::unique_ptr<Replica>, std::string> Replica::start(const Replic
 
 Replica::Replica(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 
-Replica::~Replica() = default;
+// Callbacks may still use impl_, and libc++ clears a unique_ptr before it destroys the object.
+Replica::~Replica() { impl_->stop(); }
 
 Result Replica::propose(std::string command) {
   return impl_->call({.kind = Request::Kind::propose, .bytes = std::move(command)});
