@@ -4,6 +4,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 #include <mutex>
+#include <optional>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -22,10 +23,10 @@ struct EventLoop::Impl {
   void handle_ready_sockets();
   bool run_posted_tasks();
   void wake() {
-    boost::asio::post(context, [] {});
+    boost::asio::post(*context, [] {});
   }
 
-  boost::asio::io_context context{1};
+  std::optional<boost::asio::io_context> context{std::in_place, 1};
   std::mutex mutex;  // guards posted and stopping
   std::vector<Task> posted;
   bool stopping = false;
@@ -37,10 +38,10 @@ struct EventLoop::Impl {
 // a silent leader. Missed ticks are not made up. Lease reads would need to know about them
 // (Server::missed_ticks).
 void EventLoop::Impl::run(const Hooks& hooks) {
-  const auto keep_running = boost::asio::make_work_guard(context);
+  const auto keep_running = boost::asio::make_work_guard(*context);
   Clock::time_point next_tick = Clock::now() + hooks.tick_interval;
   for (bool busy = true, last_turn = false; !last_turn;) {
-    if (!busy) context.run_one_until(next_tick);
+    if (!busy) context->run_one_until(next_tick);
     handle_ready_sockets();
     last_turn = run_posted_tasks();
     if (const auto now = Clock::now(); now >= next_tick) {
@@ -59,7 +60,7 @@ void EventLoop::Impl::run(const Hooks& hooks) {
 
 void EventLoop::Impl::handle_ready_sockets() {
   int events = 0;
-  while (events < max_socket_events_per_turn && context.poll_one() > 0) ++events;
+  while (events < max_socket_events_per_turn && context->poll_one() > 0) ++events;
 }
 
 // Returns whether these were the last tasks.
@@ -75,7 +76,12 @@ bool EventLoop::Impl::run_posted_tasks() {
 
 EventLoop::EventLoop() : impl_(std::make_unique<Impl>()) {}
 
-EventLoop::~EventLoop() { stop(); }
+// The context owns the callbacks of canceled timers and closed sockets. Their destructors may call
+// post(), and libc++ clears impl_ before it destroys the object.
+EventLoop::~EventLoop() {
+  stop();
+  impl_->context.reset();
+}
 
 void EventLoop::start(Hooks hooks) {
   ensure(!impl_->thread.joinable(), "an event loop that is started once");
@@ -102,6 +108,6 @@ void EventLoop::stop() {
   impl_->posted.clear();
 }
 
-boost::asio::io_context& EventLoop::context() { return impl_->context; }
+boost::asio::io_context& EventLoop::context() { return *impl_->context; }
 
 }  // namespace raft::net

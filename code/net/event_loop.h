@@ -9,7 +9,7 @@
 
 #include "core/move_only_function.h"
 
-namespace boost::asio {
+namespace raft_boost::asio {  // Boost.Asio, as net/net.cmake renames it
 class io_context;
 }
 
@@ -47,7 +47,7 @@ class EventLoop {
   void stop();
 
   /// For sockets and timers that run on this loop (net/socket.h).
-  boost::asio::io_context& context();
+  raft_boost::asio::io_context& context();
 
  private:
   struct Impl;
