@@ -74,6 +74,7 @@ set_up_for_tests() { # set_up_for_tests NEED...
       book) set_up_editor ;;
       browser) set_up_npm tests/browser ;;
       node-client) set_up_npm tests/service/node_client ;;
+      package) set_up_host_libraries ;;
       etcd) set_up_etcd ;;
       patroni) set_up_patroni ;;
       kubernetes) set_up_kubernetes ;;
@@ -87,6 +88,16 @@ set_up_npm() { # set_up_npm DIRECTORY: if this fails, the tests in that director
     try_phase "npm ci in $1" npm-ci \
       npm ci --prefix "$1" --ignore-scripts --no-audit --no-fund || true
   fi
+}
+
+# For tests/package/host_test.py. Installing these packages would remove their other versions.
+set_up_host_libraries() {
+  [[ -d build/tools/other-boost ]] ||
+    unpack_with_apt libboost1.81-dev "unpacking Boost 1.81 into build/tools" other-boost \
+      extract_package libboost1.81-dev usr/include build/tools/other-boost
+  [[ -d build/tools/libcxx-19 ]] ||
+    unpack_with_apt libc++-19-dev "unpacking libc++ into build/tools" libcxx \
+      extract_package libc++-19-dev usr/lib/llvm-19 build/tools/libcxx-19
 }
 
 # etcd, Prometheus, Patroni and PostgreSQL are only unpacked, because installing their packages
