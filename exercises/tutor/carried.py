@@ -8,7 +8,7 @@ from typing import Any
 from commands import Refused
 from exercise import set_aside
 from locations import localized
-from own_command import FOLDER
+from own_command import FOLDER, current_directory
 from program import known, text_of
 from progress import Progress
 from setting import give_compile_flags
@@ -16,6 +16,7 @@ from setting import give_compile_flags
 HEADING = "raft-exercises"
 OWN_RAFT = "ownRaft"    # maps BROWSER_RAFT to its text
 BROWSER_RAFT = "raft.js"
+FACTS = {"solved": str, "hints": int, "seen": bool, "best": int, "mine": str, "backups": list}
 
 
 def export(exercises, book, word):
@@ -25,7 +26,7 @@ def export(exercises, book, word):
     raft = FOLDER / BROWSER_RAFT
     own = {OWN_RAFT: {BROWSER_RAFT: text_of(raft)}} if raft.exists() else {}
     text = json.dumps({HEADING: 1, "exercises": done, **own}, ensure_ascii=False, indent=1)
-    file.write_text(text + "\n", encoding="utf-8")
+    (current_directory() / file).write_text(text + "\n", encoding="utf-8")
     also = f", and your {BROWSER_RAFT}," if own else ""
     print(f"Exported your progress on {counted(len(done))}{also} to {file}.\n"
           "To load it in the browser, use \"Import progress\" on the Exercises page.")
@@ -70,10 +71,17 @@ def own_raft_in(export):
     return source
 
 
+def are_facts(facts: Any) -> bool:
+    """Checked for the whole file first, so that a damaged one changes nothing."""
+    return (isinstance(facts, dict)
+            and all(isinstance(facts.get(name, kind()), kind) for name, kind in FACTS.items())
+            and all(isinstance(text, str) for text in facts.get("backups", [])))
+
+
 def read(file):
     try:
-        said = json.loads(text_of(file))
-        if said[HEADING] == 1:
+        said = json.loads(text_of(current_directory() / file))
+        if said[HEADING] == 1 and all(map(are_facts, dict(said["exercises"]).values())):
             return dict(said["exercises"]), own_raft_in(said)
     except OSError as problem:
         raise Refused(f"{file}: {problem.strerror}")
@@ -86,8 +94,11 @@ def read(file):
 def take_in(exercise, book, facts):
     before = book.of(exercise)
     mine = facts.get("mine", "")
-    if mine and exercise.is_judged_anywhere and not (before.solved and exercise.mine.exists()):
-        write(exercise.mine, mine)
+    if exercise.is_judged_anywhere:
+        if mine and not (before.solved and exercise.mine.exists()):
+            write(exercise.mine, mine)
+        for text in filter(None, (mine, *facts.get("backups", []))):
+            write_beside(exercise.mine, text)
     book.update(exercise, lambda saved: merged(saved, facts))
 
 
@@ -97,6 +108,19 @@ def merged(saved: Progress, facts: dict[str, Any]) -> Progress:
                     hints=max(saved.hints, facts.get("hints", 0)),
                     solution_seen=saved.solution_seen or facts.get("seen", False),
                     best=max(saved.best, facts.get("best", 0)))
+
+
+def write_beside(file: Path, text: str) -> None:
+    """Saves another version of the file, unless it or one of its backups has that text."""
+    file.parent.mkdir(parents=True, exist_ok=True)
+    if any(one.is_file() and text_of(one) == text for one in file.parent.glob(f"{file.name}*")):
+        return
+    number, copy = 1, file.with_name(f"{file.name}.imported")
+    while copy.exists():
+        number += 1
+        copy = file.with_name(f"{file.name}.imported-{number}")
+    copy.write_text(text, encoding="utf-8")
+    print(f"Another version of your answer was saved as {known(copy)}")
 
 
 def write(file, text):

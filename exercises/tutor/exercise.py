@@ -18,8 +18,8 @@ and its solution is a diff of that file, such as solution/raft.h.diff. For the k
 reader gets that file with the diff undone, and run.raft replays the symptom. For the kind
 "reproduce", the reader writes a scenario, and also gets the program of buggy_program.py.
 
-The reader works on a copy in my/, which git ignores, so that nothing that is updated here ever
-touches it. Beside it, .failed holds the title of the test that failed last.
+The reader works on a copy in my/, so that nothing that is updated here ever touches it.
+Beside it, .failed holds the title of the test that failed last.
 """
 
 import re

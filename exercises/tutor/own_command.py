@@ -1,8 +1,8 @@
 """The command that starts a reader's own Raft in a language other than C++.
 
 `--command` or `--language` chooses it, and my/own-raft/command.txt remembers it: the command is on
-the first line, and its directory is on the second unless that is my/own-raft. Any further lines
-are `--build COMMAND` and `--build-time-limit SECONDS`.
+the first line, and its directory is on the second, relative to my/own-raft or to ~ where possible.
+Any further lines are `--build COMMAND` and `--build-time-limit SECONDS`.
 """
 
 import filecmp
@@ -167,9 +167,18 @@ def located(text: str, build: str) -> Command:
     return here
 
 
+def portable(directory: Path) -> str:
+    """Names the directory so that it is also found in a clone on another machine."""
+    if directory == FOLDER:
+        return ""
+    if directory.is_relative_to(MY if INSTALLED else ROOT):
+        return os.path.join(".", os.path.relpath(directory, FOLDER))
+    return str("~" / directory.relative_to(HOME) if directory.is_relative_to(HOME) else directory)
+
+
 def remember(command: Command) -> Command:
     FOLDER.mkdir(parents=True, exist_ok=True)
-    lines = [command.text, "" if command.directory == FOLDER else str(command.directory)]
+    lines = [command.text, portable(command.directory)]
     if command.build:
         lines.append(f"--build {command.build}")
     if command.build_seconds != BUILD_SECONDS:
@@ -186,7 +195,8 @@ def remembered() -> Command | None:
         if lines and lines[0].strip():
             options = dict(line.strip().partition(" ")[::2] for line in lines[2:])
             limit = options.get("--build-time-limit", str(BUILD_SECONDS))
-            return Command(lines[0], FOLDER.joinpath(*lines[1:2]), options.get("--build", ""),
+            directory = os.path.normpath(FOLDER / os.path.expanduser("".join(lines[1:2])))
+            return Command(lines[0], Path(directory), options.get("--build", ""),
                            seconds_in(limit, f"{shown(REMEMBERED)}: "))
     if (FOLDER / "own_raft.h").exists() and not INSTALLED:
         return None

@@ -299,6 +299,10 @@ class Exemptions(RepositoryTest):
     def test_an_added_file_is_new_unless_ignored(self):
         self.assert_new_after([{"b.h": numbered("pear"), "build/c.h": numbered("plum")}], ["b.h"])
 
+    def test_a_readers_work_is_never_new_and_takes_no_exemption(self):
+        self.assert_new_after([{"my/a.h": numbered("apple"), "my/b.h": numbered("pear")},
+                               {"a.h": None, "b.h": numbered("apple", 3), "my/c.py": "x"}], [])
+
     def test_a_file_rewritten_in_place_is_exempt(self):
         self.assert_new_after([{"a.h": numbered("pear")}], [])
 

@@ -7,6 +7,8 @@ header, is new. So is a copy of an exempt file.
 
 A frozen fixture is exempt too: a file under tests/compat/, in a folder named after a release, whose
 exact content is part of that release.
+
+A reader's work in my/ is not part of the project, even if it is committed.
 """
 
 import os
@@ -18,6 +20,7 @@ from pathlib import Path
 from commands import LintError, output, run
 
 FIXTURES = "tests/compat/"
+READERS_WORK = "my/"
 
 
 class Repository:
@@ -37,20 +40,21 @@ class Repository:
     def snapshot(self) -> str:
         """Returns the working tree as a tree object, with untracked files but not ignored ones."""
         self.git("read-tree", "HEAD")
-        self.git("add", "--all")
+        self.git("add", "--all", "--", ".", f":!{READERS_WORK}*")
         return self.git("write-tree").strip()
 
     def files(self, tree: str) -> dict[str, str]:
         """Maps the path of each regular file to the hash of its content."""
         entries = (line.split("\t", 1) for line in self.git("ls-tree", "-rz", tree).split("\0")
                    if line.startswith("100"))
-        return {path: fields.split()[2] for fields, path in entries}
+        return {path: fields.split()[2] for fields, path in entries
+                if not path.startswith(READERS_WORK)}
 
     def departures(self, before: str, after: str) -> dict[str, str | None]:
         """Maps each file that left its path to its new path, or to None if it was deleted."""
         fields = iter(self.git("diff-tree", "-r", "-z", "--name-status", "--find-copies", "-l0",
-                               "--diff-filter=CDR", before, after, "--", f":!{FIXTURES}*/*")
-                      .split("\0")[:-1])
+                               "--diff-filter=CDR", before, after, "--", f":!{FIXTURES}*/*",
+                               f":!{READERS_WORK}").split("\0")[:-1])
         departed: dict[str, str | None] = {}
         for status in fields:
             source = next(fields)

@@ -53,7 +53,8 @@ def git(*arguments: str, problem: str = f"Git cannot list the changed files. {NA
 
 
 def changed_files(commit: str | None) -> list[str]:
-    """Includes uncommitted, untracked and deleted files, and both names of a renamed file."""
+    """Includes uncommitted, untracked and deleted files, and both names of a renamed file. Omits
+    a reader's work."""
     git("ls-files", "--error-unmatch", "learn",
         problem=f"This is not a usable Git clone, so its changes are unknown. {NAME_AREAS}")
     if commit is None:  # commits that only the upstream branch has are not our changes
@@ -66,7 +67,7 @@ def changed_files(commit: str | None) -> list[str]:
                            "for the uncommitted changes.")
     names = git("diff", "--name-only", "--no-renames", "--relative", "-z", base.strip(), "--")
     names += git("ls-files", "--others", "--exclude-standard", "-z")
-    return sorted(set(names.split("\0")) - {""})
+    return sorted({name for name in names.split("\0") if name and not name.startswith("my/")})
 
 
 def files_for_ci(base: str) -> list[str]:

@@ -76,6 +76,13 @@ class Clone(unittest.TestCase):
         self.assertEqual(changes.changed_files("HEAD~"), expected)
         self.assertEqual(report("HEAD"), "No file differs from HEAD, so there is nothing to test.")
 
+    def test_a_readers_work_never_counts(self) -> None:
+        write("my/database/raft.h", "my/notes.md", "myself", "code/my/file")
+        self.assertEqual(changes.changed_files(None), ["code/my/file", "myself"])
+        commit()
+        self.assertEqual(changes.files_for_ci(""), ["code/my/file", "myself"])
+        self.assertEqual(changes.changed_pages(), [])
+
     def test_new_commits_of_the_upstream_branch_do_not_count(self) -> None:
         git("checkout", "main")
         write("theirs")
