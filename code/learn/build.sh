@@ -78,11 +78,42 @@ build_quietly() { # like build_targets, but prints nothing if the targets are up
   build_targets "$@"
 }
 
+# Prints the folders in build/ that no command can rebuild: the clusters of ./learn serve, and the
+# data and keys of a program that was started in a folder such as build/bin.
+find_readers_data() {
+  [[ -d build ]] || return 0
+  find -H build -maxdepth 3 -path 'build/cluster*' -prune -print \
+    -o -type f \( -name manifest -o -name ca.key \) -exec dirname {} \; | sort -u
+}
+
+delete_except() { # delete_except PATH KEPT_PATH...
+  local kept entry has_kept=''
+  for kept in "${@:2}"; do
+    [[ $kept != "$1" ]] || return 0
+    [[ $kept != "$1"/* ]] || has_kept=yes
+  done
+  if [[ -z $has_kept ]]; then
+    rm -rf "$1"
+    return
+  fi
+  for entry in "$1"/* "$1"/.[!.]* "$1"/..?*; do delete_except "$entry" "${@:2}" || return; done
+}
+
 do_clean() {
   reject_extra_arguments clean "$@"
+  local kept=() found
   lock_checkout
+  found=$(find_readers_data) || fail "Could not read all of $CHECKOUT/build. Check its permissions."
+  [[ -z $found ]] || read_lines kept <<<"$found"
   delete_external_environment
-  if build_is_mounted; then find build/ -mindepth 1 -delete; else rm -rf build; fi ||
-    fail "Could not delete all of $CHECKOUT/build. Check its permissions."
-  say "Deleted build/."
+  if [[ -z $found ]] && build_is_mounted; then
+    find build/ -mindepth 1 -delete
+  else
+    delete_except build "${kept[@]}"
+  fi || fail "Could not delete all of $CHECKOUT/build. Check its permissions."
+  if [[ -z $found ]]; then
+    say "Deleted build/."
+  else
+    say "Deleted build/, except these folders of data and keys:" "${kept[@]/#/  }"
+  fi
 }

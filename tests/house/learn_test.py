@@ -258,6 +258,31 @@ class SmallHouse(unittest.TestCase):
         self.assertEqual(self.learn("clean").returncode, 0)
         self.assertEqual(list((self.root / "build").iterdir()), [])
 
+    def test_clean_keeps_data_and_keys_and_deletes_the_rest(self):
+        kept = ["cluster/a.raft/manifest", "cluster/root.password", "cluster/trace/a.jsonl",
+                "cluster-5/certs/member.key", "bin/default.raft/1.wal", "bin/default.raft/manifest",
+                "counter/my counter/manifest", "bin/certs/ca.key", "bin/certs/root.key"]
+        build = self.root / "build"
+        for mounted in (1, 0):
+            self.script(self.root / "tools/mountpoint", f"exit {mounted}")
+            for name in (*kept, ".ninja_log", "bin/raftd", "counter/counter", "book/html/a.html"):
+                (build / name).parent.mkdir(parents=True, exist_ok=True)
+                (build / name).touch()
+            done = self.learn("clean")
+            self.assertEqual(done.returncode, 0, done.stderr)
+            self.assertIn("\n  build/cluster\n", done.stdout)
+            self.assertCountEqual([file for file in build.rglob("*") if file.is_file()],
+                                  [build / name for name in kept])
+            self.assertFalse((build / "book").exists())
+
+    def test_clean_keeps_the_folder_in_which_serve_runs_its_members(self):
+        for size in ("3", "1"):
+            self.script(self.root / "build/bin/raftd", 'echo data >"$2.kept"')
+            self.assertEqual(self.learn("serve", size).returncode, 0)
+            self.assertEqual(self.learn("clean").returncode, 0)
+        self.assertEqual(len(list(self.root.rglob("*.kept"))), 4)
+        self.assertFalse((self.root / "build/bin").exists())
+
     def test_setup_builds_nothing_and_leaves_nothing_to_install(self):
         self.tutor()
         shutil.copy(LEARN.parent / "tests/runner/tiers.toml", self.root / "tests/runner")
