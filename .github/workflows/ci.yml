@@ -29,11 +29,14 @@ jobs:
     timeout-minutes: 5
     outputs:
       groups: ${{ steps.change.outputs.groups }}
+      week: ${{ steps.commit.outputs.week }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           fetch-depth: 0 # to compare with the start of the change
           persist-credentials: false
+      - id: commit
+        run: git log -1 --format=week=%cd --date=format:%G-%V >>"$GITHUB_OUTPUT"
       - id: change
         run: .ci/groups
         env:
@@ -74,14 +77,24 @@ jobs:
         uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           init-shell: none
-      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      - id: cache
+        uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: /cache
-          key: cache-${{ github.sha }}-${{ matrix.group }}
+          key: cache-${{ needs.select.outputs.week }}
           restore-keys: cache-
       - run: .ci/run "$GROUP"
         env:
           GROUP: ${{ matrix.group }}
+      # A repository may have 10 GB of caches, and each lasts for a week after its last use. So only
+      # the default branch saves one, once a week, and about three exist at a time.
+      - if: >-
+          steps.cache.outputs.cache-hit != 'true' &&
+          github.ref_name == github.event.repository.default_branch
+        uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: /cache
+          key: ${{ steps.cache.outputs.cache-primary-key }}
       - if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:

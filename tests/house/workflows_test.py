@@ -67,6 +67,27 @@ class Workflows(unittest.TestCase):
         for name in (".devcontainer/devcontainer.json", "tests/plain/checkpoints_test.py"):
             self.assertIn(option, (ROOT / name).read_text(encoding="utf-8"), name)
 
+    def test_the_default_branch_saves_one_cache_a_week_and_three_of_them_fit_in_10_gb(self):
+        restore, save = (step for step in STEPS if step.get("uses", "").startswith("actions/cache"))
+        self.assertIn("/restore@", restore["uses"])
+        self.assertEqual(restore["with"]["key"], "cache-${{ needs.select.outputs.week }}")
+        self.assertEqual(save["with"]["key"], "${{ steps.cache.outputs.cache-primary-key }}")
+        self.assertIn("github.ref_name == github.event.repository.default_branch", save["if"])
+        size = JOBS["ci.yml (test)"]["container"]["env"]["CCACHE_MAXSIZE"]
+        self.assertLess(3 * float(size.removesuffix("G")), 10)
+
+    def test_no_action_is_older_than_a_version_that_is_known_to_use_node_24(self):
+        oldest = {"actions/cache": 5, "actions/checkout": 7, "actions/configure-pages": 6,
+                  "actions/deploy-pages": 5, "actions/download-artifact": 8,
+                  "actions/upload-artifact": 7, "actions/upload-pages-artifact": 5,
+                  "mamba-org/setup-micromamba": 3}
+        text = "".join((ROOT / ".github/workflows" / name).read_text(encoding="utf-8")
+                       for name in WORKFLOWS)
+        used = re.findall(r"uses: ([\w-]+/[\w-]+)\S* # v(\d+)", text)
+        self.assertEqual(len(used), sum("uses" in step for step in STEPS))
+        for action, version in used:
+            self.assertGreaterEqual(int(version), oldest[action], action)
+
     def test_no_expression_is_pasted_into_a_shell_line(self):
         self.assertEqual([line for line in LINES if "${{" in line], [])
 
