@@ -17,6 +17,7 @@ dependencies:
   - gtest>=1.15,<2
   - gmock>=1.15,<2
   - python>=3.11,<4
+  - bubblewrap  # [linux64]
 
   # The book. zig compiles the simulator to WebAssembly for its live figures.
   - sphinx>=8,<9

@@ -101,6 +101,8 @@ list_missing_extras() {
   list_missing_extra "the website" "./learn site installs these" "${SITE_PACKAGES[@]}"
   list_missing_extra "the Debian packages" "./learn package installs these" \
     "${PACKAGING_PACKAGES[@]}"
+  is_macos ||
+    list_missing_extra "grading a class" "./learn grade installs this" "${SANDBOX_PACKAGES[@]}"
   list_missing_extra "the raftd server" "./learn serve installs these" "${RAFTD_PACKAGES[@]}"
   list_missing_extra "the raftd tests" "./learn test installs these" "${RAFTD_TEST_PACKAGES[@]}"
   list_missing_extra "the browser tests" "./learn test installs these" "${BROWSER_TEST_PACKAGES[@]}"

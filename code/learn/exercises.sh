@@ -18,6 +18,9 @@ do_grade() {
   (($# > 0)) ||
     usage_error "./learn grade: the folder is missing. Run ./learn grade --help for usage."
   require_packages "${BUILD_PACKAGES[@]}" "${EXERCISE_PACKAGES[@]}"
+  # Without bubblewrap, the grader refuses to run, and explains the alternatives.
+  is_macos || [[ " $* " == *" --no-sandbox "* ]] || asks_for_help "$@" || uses_environment ||
+    try_require_packages "${SANDBOX_PACKAGES[@]}" || true
   build_raft
   require_python
   cd "$CALLER_DIR" || exit

@@ -15,14 +15,16 @@ import battery
 import chapter_tests
 import verdict
 from battery import Level
+from disposable import disposable_copies
 from escaping import multiline
 from execution import MB, Execution, Limits, execute
 from exercise import Exercise
 from locations import ROOT
 from own_command import BUILD_SECONDS
-from private_scenarios import item_of, level_variables
+from private_scenarios import ScenarioLevel, item_of, level_variables
 from program import END, LIMITS, OURS, SAID_AS, CannotTell, Done, text_of
 from results import Diagnosis, Item, Result, Status, exercise_item
+from sandbox import LINK, READ, WRITE, Sandbox
 from toolchain import BuildError, Recipe
 
 # The own-Raft program applies the same limits to itself when the tutor runs it.
@@ -32,6 +34,7 @@ MAX_FILE_SIZE = 64 * MB
 MAX_COMPILER_FILE_SIZE = 512 * MB
 MAX_TOOL_OUTPUT = 4 * MB  # of the compiler and the simulator
 MAX_MESSAGE_LENGTH = 4000
+CHECKOUT_LINKS = ("code", "exercises")  # for #include "../../code/...", as in a checkout
 COMPILER_OUT_OF_MEMORY = re.compile(
     r"^(\S+: )*(out of memory|virtual memory exhausted|memory exhausted)", re.MULTILINE)
 COMPILER_KILLED = re.compile(r"^\S+: [\w ]*error: (.+) signal terminated program", re.MULTILINE)
@@ -105,17 +108,42 @@ def diagnosed(result: Result, told: Mapping[str, Any]) -> Result:
 
 
 class Checker:
-    """Checks files in `workspace`/my, a copy of one student's submission."""
+    """Checks files in `workspace`/my, a copy of one student's submission. In the sandbox, that is
+    read-only, because the student's other checks run at the same time."""
 
-    def __init__(self, workspace: Path, scratch: Path, budget: Budget) -> None:
+    def __init__(self, workspace: Path, scratch: Path, budget: Budget, sandbox: Sandbox) -> None:
         self.workspace = workspace
         self.scratch = scratch
         self.budget = budget
         self.cpu_seconds = 0.0  # since the last result
+        self.sandbox = sandbox.mounting(READ, {workspace / "my": workspace / "my"}).mounting(
+            LINK, {workspace / name: ROOT / name for name in CHECKOUT_LINKS})
+        self.writable: list[Path] = []
+        self.allow_writes(scratch)
+
+    def allow_writes(self, folder: Path) -> None:
+        self.writable.append(folder)
+        self.sandbox = self.sandbox.mounting(WRITE, {folder: folder})
+
+    @contextlib.contextmanager
+    def access_to(self, level: Level) -> Iterator[None]:
+        """What a program writes during a private scenario is discarded, so that it can't pass the
+        scenario on to another check."""
+        if not (self.sandbox.bwrap and isinstance(level, ScenarioLevel)):
+            yield
+            return
+        usual, folder = self.sandbox, level.folder.parent
+        with disposable_copies(self.writable, self.workspace) as copies:
+            self.sandbox = usual.mounting(WRITE, copies).mounting(READ, {folder: folder})
+            try:
+                yield
+            finally:
+                self.sandbox = usual
 
     def run(self, command: Sequence[str | Path], limits: Limits, cwd: Path | None = None,
             **variables: str) -> Execution:
-        execution = execute(command, limits, self.scratch, cwd=cwd, variables=variables)
+        execution = execute(command, limits, self.scratch, cwd=cwd, variables=variables,
+                            sandbox=self.sandbox)
         self.cpu_seconds += execution.cpu_seconds
         return execution
 
@@ -151,6 +179,7 @@ class Checker:
             if limit and limit[0] != Status.OUTPUT_LIMIT:  # a flood of errors is still an error
                 raise Failure(Status.COMPILE_LIMIT, f"The compiler {limit[1]}.")
             raise Failure(Status.COMPILE_ERROR, verdict.compiler_words(output))
+        (self.scratch / "program.o").unlink(missing_ok=True)
         return self.scratch / "program"
 
     def simulate(self, command: Sequence[str | Path], _limits: object, **variables: str) -> Done:
@@ -211,8 +240,10 @@ class Checker:
 
     def level(self, program: Path, level: Level) -> Result:
         item = item_of(level)
-        execution = self.run([program, "--level", str(level.number)], self.budget.for_level(level),
-                             None, OWN_RAFT_KEEP_LIMITS="1", **level_variables(level))
+        with self.access_to(level):
+            execution = self.run([program, "--level", str(level.number)],
+                                 self.budget.for_level(level), None, OWN_RAFT_KEEP_LIMITS="1",
+                                 **level_variables(level))
         done = execution.done
         try:
             last = battery.last_line(done)
@@ -232,18 +263,18 @@ class Checker:
 
 
 @contextlib.contextmanager
-def checker_for(workspace: Path, budget: Budget) -> Iterator[Checker]:
+def checker_for(workspace: Path, budget: Budget, sandbox: Sandbox) -> Iterator[Checker]:
     # The tutor formats messages for the terminal, and creates temporary files.
     os.environ.update(NO_COLOR="1", COLUMNS="88")
     with tempfile.TemporaryDirectory(dir=workspace, ignore_cleanup_errors=True) as scratch:
         tempfile.tempdir = scratch
-        yield Checker(workspace, Path(scratch), budget)
+        yield Checker(workspace, Path(scratch), budget, sandbox)
 
 
-def check_own_raft(workspace: Path, budget: Budget, levels: Sequence[Level],
+def check_own_raft(workspace: Path, budget: Budget, sandbox: Sandbox, levels: Sequence[Level],
                    recipe: Recipe) -> Iterator[Result]:
     """Runs every level, even after a timeout. The tutor stops there to save the student's time."""
-    with checker_for(workspace, budget) as checker:
+    with checker_for(workspace, budget, sandbox) as checker:
         try:
             program = checker.compile(recipe)
         except Failure as failure:

@@ -1,34 +1,23 @@
 """Builds a submission with a shell command, and provides what compilers expect to find."""
 
-import os
 import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
 from checks import DISK_FULL, Budget, Checker, Failure, checker_for
 from execution import MB, Execution
+from installations import toolchain_variables
 from languages import FOLDER
 from own_build import build_directory, compile_error
 from own_command import LANGUAGES, STARTERS
 from program import CannotTell
 from results import Item, Result, Status
+from sandbox import Sandbox
 from toolchain import BuildError
 
 GO_CACHE = ".cache/go-build"  # in a home directory
 GO_CACHE_COPY = "go-build"  # in the folder that a run shares
 GO_STARTER = Item("the Go starter", "", 0)
-
-
-def toolchain_variables() -> dict[str, str]:
-    """A submission has its own home directory, but needs the teacher's compilers and downloaded
-    packages. Compiled code is not shared, so no build depends on the ones before it."""
-    home = Path(os.path.expanduser("~"))
-    go_path = Path(os.environ.get("GOPATH", "").split(":")[0] or home / "go")
-    defaults = {"RUSTUP_HOME": home / ".rustup", "CARGO_HOME": home / ".cargo",
-                "GOMODCACHE": go_path / "pkg/mod"}
-    return {name: str(path) for name, path in defaults.items() if path.is_dir()} | {
-        name: os.environ[name] for name in (*defaults, "RUSTUP_TOOLCHAIN", "GOROOT", "JAVA_HOME")
-        if name in os.environ}
 
 
 def exceeded_limit(execution: Execution) -> str:
@@ -67,13 +56,14 @@ def run_build(checker: Checker, command: str, directory: Path) -> None:
     raise Failure(Status.COMPILE_ERROR, compile_error(execution.done))
 
 
-def warm_go_cache(shared: Path) -> Iterator[Result]:
+def warm_go_cache(shared: Path, sandbox: Sandbox) -> Iterator[Result]:
     """Builds the starter, and keeps Go's cache in `shared`. Since version 1.20, Go would otherwise
     compile its standard library for every submission. This is a worker's task."""
     go = LANGUAGES["go"]
     (shared / "my" / FOLDER).mkdir(parents=True)
     shutil.copy(STARTERS / go.file, shared / "my" / FOLDER)
-    with checker_for(shared, Budget()) as checker:
+    with checker_for(shared, Budget(), sandbox) as checker:
+        checker.allow_writes(shared / "my" / FOLDER)
         build(checker, go.command.build)
         (checker.scratch / GO_CACHE).rename(shared / GO_CACHE_COPY)
         yield checker.result(GO_STARTER, Status.PASSED)

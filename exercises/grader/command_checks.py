@@ -10,13 +10,15 @@ from pathlib import Path, PurePosixPath
 import battery
 from battery import Level
 from checks import Budget, Checker, Failure, abnormal_end, checker_for, diagnosed
-from command_builds import build, copy_go_cache, toolchain_variables
+from command_builds import build, copy_go_cache
 from execution import MB
+from installations import toolchain_variables
 from languages import FOLDER
 from own_command import SOURCE_SUFFIXES, Command
 from private_scenarios import item_of, level_variables
 from program import RAFT, CannotTell
 from results import Result, Status
+from sandbox import Sandbox
 
 LEVEL_SECONDS = 120  # of each process; an interpreter is far slower than the compiled C++
 RELATIVE_FILE = re.compile(r"(\./)?(\w[\w.-]*/)*\w[\w.-]*\.[A-Za-z]+")
@@ -38,12 +40,13 @@ def check_level(checker: Checker, command: str, level: Level) -> tuple[Result, b
     seconds = budget.fuzzer_time if level.drawn else budget.time or LEVEL_SECONDS
     # The JVM and Node.js reserve gigabytes of addresses, so `raft` limits resident memory instead.
     limits = replace(budget.limits(seconds), limits_address_space=False)
-    execution = checker.run(
-        [os.path.abspath(RAFT), "own-raft", f"--command={command}", "--level", str(level.number),
-         "--memory", str(min(budget.memory // MB, 1_000_000)),
-         *(("--timeout", str(min(budget.time, 1_000_000))) if budget.time else ())],
-        limits, checker.workspace / "my" / FOLDER, **toolchain_variables(),
-        **level_variables(level))
+    with checker.access_to(level):
+        execution = checker.run(
+            [os.path.abspath(RAFT), "own-raft", f"--command={command}",
+             "--level", str(level.number), "--memory", str(min(budget.memory // MB, 1_000_000)),
+             *(("--timeout", str(min(budget.time, 1_000_000))) if budget.time else ())],
+            limits, checker.workspace / "my" / FOLDER, **toolchain_variables(),
+            **level_variables(level))
     # The processes that were killed afterward may be the simulator's own.
     execution = replace(execution, left_processes=False)
     done = execution.done
@@ -61,12 +64,13 @@ def check_level(checker: Checker, command: str, level: Level) -> tuple[Result, b
     return diagnosed(result, last), never_began
 
 
-def check_command(workspace: Path, budget: Budget, levels: Sequence[Level],
+def check_command(workspace: Path, budget: Budget, sandbox: Sandbox, levels: Sequence[Level],
                   command: Command, shared: Path | None) -> Iterator[Result]:
     """`shared` has the Go cache, if this submission needs it."""
     for file in (workspace / "my" / FOLDER).rglob("*"):
         file.chmod(0o755)  # uploads lose their permissions, and ./raft.py needs them
-    with checker_for(workspace, budget) as checker:
+    with checker_for(workspace, budget, sandbox) as checker:
+        checker.allow_writes(workspace / "my" / FOLDER)
         if shared:
             copy_go_cache(shared, checker.scratch)
         try:

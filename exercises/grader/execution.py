@@ -18,11 +18,13 @@ from processes import (die_with_parent, kill_descendants, process_group, seconds
                        usage_of_descendants)
 from program import Done
 from results import Status
+from sandbox import UNCONFINED, Sandbox, read_log
 from system import CAN_LIMIT_ADDRESS_SPACE, limit_address_space, peak_resident_bytes
 
 MB = 1 << 20
 POLL_SECONDS = 0.05
 USAGE_POLL_SECONDS = 0.25
+SANDBOX_DEPTH = 2  # bubblewrap and the sandbox's first process come before the program
 # Other variables are dropped: GTEST_FILTER would change grades, and a token could reach a report.
 INHERITED = ("PATH", "LD_LIBRARY_PATH", "LIBRARY_PATH", "CPATH", "CPLUS_INCLUDE_PATH",
              "DEVELOPER_DIR", "SDKROOT")
@@ -122,8 +124,9 @@ def read_available(pipe: int, output: Output, timeout: float) -> bool:
 class Child:
     """A child process. Unlike Popen.wait(), reaping it keeps its resource usage."""
 
-    def __init__(self, pid: int) -> None:
+    def __init__(self, pid: int, program_depth: int) -> None:
         self.pid = pid
+        self.program_depth = program_depth
         self.ended: tuple[int, resource.struct_rusage] | None = None  # with its wait status
 
     def is_running(self) -> bool:
@@ -157,33 +160,43 @@ def supervise(child: Child, pipe: int, output: Output, limits: Limits) -> Status
             if memory > limits.memory:
                 return Status.MEMORY_LIMIT
         overtime = time.monotonic() - deadline
-        if overtime > 0 and overtime > seconds_waiting_for_cpu(child.pid):
+        if overtime > 0 and overtime > seconds_waiting_for_cpu(child.pid, child.program_depth):
             return Status.WALL_TIMEOUT
     return None
 
 
 def execute(command: Sequence[str | Path], limits: Limits, scratch: Path, *,
-            cwd: Path | None = None, variables: Mapping[str, str] | None = None) -> Execution:
-    """Runs the command with its temporary files in `scratch`. Raises OSError if it cannot start."""
+            cwd: Path | None = None, variables: Mapping[str, str] | None = None,
+            sandbox: Sandbox = UNCONFINED) -> Execution:
+    """Runs the command with its temporary files in `scratch`. Raises OSError or SandboxError if it
+    cannot start."""
     output = Output(limits.kept_output)
-    with tempfile.TemporaryFile(dir=scratch) as report, process_group() as group:
+    cwd, confined = cwd or scratch, bool(sandbox.bwrap)
+    with (tempfile.TemporaryFile(dir=scratch) as report,
+          tempfile.TemporaryFile(dir=scratch) as log, process_group() as group):
         environment = {name: os.environ[name] for name in INHERITED if name in os.environ}
         environment.update(variables or {}, TMPDIR=str(scratch), HOME=str(scratch),
                            EXERCISE_REPORT=str(report.fileno()))
         process = subprocess.Popen(
-            command, cwd=cwd or scratch, env=environment, stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, pass_fds=[report.fileno()],
+            sandbox.command(command, cwd) if confined else command, cwd=cwd, env=environment,
+            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+            stderr=log if confined else subprocess.STDOUT, pass_fds=[report.fileno()],
             process_group=group, preexec_fn=functools.partial(prepare_child, limits))
         assert process.stdout
         with process.stdout as pipe:
-            child = Child(process.pid)
+            child = Child(process.pid, SANDBOX_DEPTH if confined else 0)
             stopped_by = supervise(child, pipe.fileno(), output, limits)
+            # A sandbox that is killed takes the usage of its processes with it.
+            lost_seconds = usage_of_descendants()[0] if confined and stopped_by else 0
             wait_status, usage = child.stop()
-            process.returncode = os.waitstatus_to_exitcode(wait_status)
+            code = process.returncode = os.waitstatus_to_exitcode(wait_status)
             left_processes = kill_descendants()
             while read_available(pipe.fileno(), output, 0):
                 pass
+        if confined:
+            log.seek(0)
+            code, left_processes = read_log(log.read(MB).decode(errors="replace"), code)
         report.seek(0)
-        done = Done(process.returncode, output.for_tutor(), report.read().decode(errors="replace"))
-    return Execution(done, limits, usage.ru_utime + usage.ru_stime, peak_resident_bytes(usage),
-                     output.size, stopped_by, left_processes)
+        done = Done(code, output.for_tutor(), report.read().decode(errors="replace"))
+    return Execution(done, limits, usage.ru_utime + usage.ru_stime + lost_seconds,
+                     peak_resident_bytes(usage), output.size, stopped_by, left_processes)

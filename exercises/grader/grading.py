@@ -6,37 +6,46 @@ import signal
 import tempfile
 import textwrap
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path, PurePosixPath
 from types import FrameType
 
+import probes
 import toolchain
 from battery import Level
 from checks import check_own_raft
 from command_builds import GO_STARTER, warm_go_cache
 from command_checks import check_command, main_file
 from comparison import is_books_code, is_books_raft
+from confinement import Sandboxes
 from console import Progress, counted, log, summary
 from escaping import multiline, one_line
 from exercise import BadExercise, all_exercises
 from file_names import CANVAS, listing
 from languages import FOLDER, OWN_RAFT
 from options import HELP, WARNING, Options, UsageError, parse
-from own_command import Command
+from own_command import LANGUAGES, Command, Language
 from partial_credit import mark_exercise, needs_baseline
 from private_scenarios import LAST_LEVEL, SEEDS, redacted, write_level
 from processes import adopt_orphans, kill_descendants
-from reports import is_report
+from reports import ReportWriter, is_report
 from results import Grade, Item, Result, Status, exercise_item, level_item
 from roster import find_students
+from sandbox import UNCONFINED, SandboxError, create_sandbox
 from scenario_validation import validate
 from submissions import Submission, Unpacker, create_workspace, file_of, recognizer_for, write_copy
 from workers import STOP_SIGNALS, Task, error_of, run_tasks
 
 FULL_MARKS, POINTS_LOST, BAD_USAGE, GRADER_FAILED = 0, 1, 2, 4
 SAVE_INTERVAL_SECONDS = 10
+NO_SANDBOX = """\
+grade: no student was graded, because their code cannot be confined here:
+  {reason}
+Grade on Linux with a working bubblewrap, or add --no-sandbox on a disposable
+machine or container. Students' code can then read and change your files.
+See "Grading without the sandbox" in docs/teaching.md."""
 
 
 class Interrupted(BaseException):
@@ -94,6 +103,8 @@ class GradingRun:
         self.grades = [Grade(student.name, {item: Result(item, Status.NOT_GRADED)
                                             for item in self.files}) for student in self.students]
         self.has_started = False  # until then, earlier reports are left alone
+        self.writers = [ReportWriter(report) for report in options.reports]
+        self.sandboxes: Sandboxes  # created by run()
 
     def validate_scenarios(self, work: Path) -> None:
         """Reports every unusable scenario, and then raises UnusableScenarios."""
@@ -149,26 +160,43 @@ class GradingRun:
         language = submission.language
         return language.command if language else self.options.command
 
-    def prepare_languages(self, submissions: Sequence[Submission], shared: Path) -> None:
+    def create_sandboxes(self) -> Sandboxes:
+        if not self.options.confined:
+            return Sandboxes(UNCONFINED)
+        links = [path for student in self.students for path in student.uploads if path.is_symlink()]
+        return Sandboxes(create_sandbox([
+            self.options.folder, *links, *(scenario.file for scenario in self.options.scenarios),
+            *(report.file for report in self.options.reports)]))
+
+    def toolchain_problem(self, language: Language | None, work: Path) -> str:
+        """Without a language, it is that of the teacher's --command."""
+        if language:
+            return language.installation_problem() or probes.language_problem(
+                work, self.sandboxes.for_command(language.command), language)
+        if command := self.options.command:
+            return probes.command_problem(work, self.sandboxes.for_command(command), command)
+        return ""
+
+    def prepare_languages(self, submissions: Sequence[Submission], work: Path) -> None:
         """A compiler that is missing or broken must not cost a student any points."""
         waiting = [(grade, submission) for grade, submission in zip(self.grades, submissions)
                    if pending_levels(grade)]
         go_error = ""
         if shutil.which("go") and any(submission.has_go for _, submission in waiting):
             log("Building Go's standard library, once for the whole class.")
-            go_error = error_of(GO_STARTER, partial(warm_go_cache, shared))
-        languages = {submission.language for _, submission in waiting}
-        problems = {language: language.installation_problem() for language in languages if language}
+            sandbox = self.sandboxes.for_command(LANGUAGES["go"].command)
+            go_error = error_of(GO_STARTER, partial(warm_go_cache, work / "shared", sandbox))
+        problems = {language: self.toolchain_problem(language, work / "probes")
+                    for language in {submission.language for _, submission in waiting}}
         for grade, submission in waiting:
-            language, error = submission.language, ""
-            if language and problems[language]:
-                error = problems[language]
-            elif language and language.tool == "go" and go_error:
+            language = submission.language
+            error = problems[language]
+            if not error and language and language.tool == "go" and go_error:
                 error = f"Go cannot build the starter file. {go_error}"
             for item in pending_levels(grade) if error else ():
                 grade.checks[item] = Result(item, Status.GRADER_ERROR, error)
 
-    def build(self, submissions: Sequence[Submission]) -> dict[str, toolchain.Recipe]:
+    def build(self, submissions: Sequence[Submission], work: Path) -> dict[str, toolchain.Recipe]:
         needed = {self.files[item] for grade in self.grades for item, result in
                   grade.checks.items() if result.status == Status.NOT_GRADED}
         if checkers := [exercise.checker for exercise in self.options.exercises
@@ -183,23 +211,38 @@ class GradingRun:
         if not targets:
             return {}
         log("Building the shared test code (slow only the first time).")
-        return toolchain.prepare(targets)
+        recipes = toolchain.prepare(targets)
+        recipe = next(iter(recipes.values()))
+        if problem := probes.compiler_problem(work / "probes", self.sandboxes.for_cpp(recipe),
+                                              recipe):
+            raise toolchain.BuildError(problem)
+        return recipes
+
+    def exercise_task(self, grade: Grade, workspace: Path, item: Item,
+                      recipes: dict[str, toolchain.Recipe], baseline: int | None) -> Task:
+        exercise = self.exercises[item]
+        recipe = recipes.get(exercise.name)
+        return Task(grade, [item], partial(
+            mark_exercise, workspace, self.options.budget,
+            self.sandboxes.for_exercise(exercise, recipe), exercise, recipe, item, baseline))
 
     def tasks(self, grade: Grade, submission: Submission, recipes: dict[str, toolchain.Recipe],
               levels: Sequence[Level], shared: Path) -> Iterator[Task]:
         budget, workspace = self.options.budget, submission.workspace
         pending = [item for item in self.files if grade.checks[item].status == Status.NOT_GRADED]
         if level_items := pending_levels(grade):  # the longest task first
-            command = self.command_for(submission)
-            yield Task(grade, level_items,
-                       partial(check_command, workspace, budget, levels, command,
-                               shared if submission.has_go else None) if command else
-                       partial(check_own_raft, workspace, budget, levels, recipes["own-raft"]))
-        for item, exercise in self.exercises.items():
+            if command := self.command_for(submission):
+                yield Task(grade, level_items, partial(
+                    check_command, workspace, budget, self.sandboxes.for_command(command), levels,
+                    command, shared if submission.has_go else None))
+            else:
+                recipe = recipes["own-raft"]
+                yield Task(grade, level_items, partial(
+                    check_own_raft, workspace, budget, self.sandboxes.for_own_raft(recipe), levels,
+                    recipe))
+        for item in self.exercises:
             if item in pending:
-                yield Task(grade, [item], partial(
-                    mark_exercise, workspace, budget, exercise, recipes.get(exercise.name), item,
-                    self.baselines.get(item)))
+                yield self.exercise_task(grade, workspace, item, recipes, self.baselines.get(item))
 
     def check_starters(self, recipes: dict[str, toolchain.Recipe], workspace: Path) -> None:
         """Counts the parts that pass without any work, which earn no credit."""
@@ -212,9 +255,7 @@ class GradingRun:
                                                 for grade in self.grades):
                 write_copy(workspace / "my", self.files[item], exercise.starter_text().encode())
                 starters.checks[item] = Result(item, Status.NOT_GRADED)
-                tasks.append(Task(starters, [item], partial(
-                    mark_exercise, workspace, self.options.budget, exercise,
-                    recipes.get(exercise.name), item, 0)))
+                tasks.append(self.exercise_task(starters, workspace, item, recipes, 0))
         list(run_tasks(tasks, self.options.jobs))
         for item, result in starters.results.items():
             if not result.parts:
@@ -227,8 +268,8 @@ class GradingRun:
             self.validate_scenarios(work / "validation")
         submissions = self.unpack(work)
         levels = self.levels(work / "scenarios")
-        self.prepare_languages(submissions, work / "shared")
-        recipes = self.build(submissions)
+        self.prepare_languages(submissions, work)
+        recipes = self.build(submissions, work)
         if self.options.partial_credit:
             self.check_starters(recipes, work / "starters")
         tasks = [task for grade, submission in zip(self.grades, submissions)
@@ -240,24 +281,33 @@ class GradingRun:
             for grade in changed_grades:
                 progress.update(grade)
                 if time.monotonic() - saved > SAVE_INTERVAL_SECONDS:  # in case of a power cut
-                    self.save()
+                    self.save(ReportWriter.save_progress)
                     saved = time.monotonic()
 
-    def save(self) -> bool:
-        """Writes every report that can be written; returns whether all were."""
-        saved_all = True
+    def save(self, write: Callable[[ReportWriter, Sequence[Grade]], Path]) -> list[Path]:
+        """Writes every report that can be written, and returns their files."""
+        files = []
         grades = (self.grades if self.options.scenario_feedback else
                   [without_feedback(grade) for grade in self.grades])
-        for report in self.options.reports:
+        for writer in self.writers:
             try:
-                report.write(grades)
+                files.append(write(writer, grades))
             except OSError as error:
-                log(one_line(f"grade: cannot write {report.file}: {error.strerror}."))
-                saved_all = False
-        return saved_all
+                log(one_line(f"grade: cannot write {writer.report.file}: {error.strerror}."))
+        return files
+
+    def announce(self, files: Sequence[Path], seconds: float) -> None:
+        log(one_line(f"Wrote {', '.join(map(str, files))} after {seconds:.0f} s."))
+        if kept := [str(writer.report.file) for writer in self.writers
+                    if writer.partial_file in files]:
+            log(one_line(f"The results are incomplete, so they did not replace {', '.join(kept)}."))
+        log("")
 
     def run(self) -> int:
-        log(f"{WARNING}\n\nGrading {counted(len(self.grades), 'submission')} on "
+        self.sandboxes = self.create_sandboxes()
+        if not self.options.confined:
+            log(f"{WARNING}\n")
+        log(f"Grading {counted(len(self.grades), 'submission')} on "
             f"{counted(len(self.options.exercises), 'exercise')} and "
             f"{counted(len(self.options.levels), 'level')}, {self.options.jobs} at a time.")
         started = time.monotonic()
@@ -268,11 +318,9 @@ class GradingRun:
             finally:
                 ignore_stop_signals()
                 kill_descendants()
-                saved = self.has_started and self.save()
+                saved = self.save(ReportWriter.finish) if self.has_started else []
                 if saved:
-                    log(one_line("Wrote " + ", ".join(str(report.file) for report in
-                                                      self.options.reports))
-                        + f" after {time.monotonic() - started:.0f} s.\n")
+                    self.announce(saved, time.monotonic() - started)
         with contextlib.suppress(BrokenPipeError):
             print(summary(self.grades), flush=True)
         if self.options.omission_note:
@@ -281,7 +329,7 @@ class GradingRun:
             log("grade: the grader failed on some checks, so their points are left empty. Fix the "
                 "cause shown above, and run it again.")
             return GRADER_FAILED
-        if not saved:
+        if len(saved) < len(self.writers):
             return GRADER_FAILED
         lost = any(grade.points() != grade.max_points for grade in self.grades)
         return POINTS_LOST if lost else FULL_MARKS
@@ -298,6 +346,9 @@ def main(arguments: Sequence[str]) -> int:
         return GradingRun(parse(arguments)).run()
     except UsageError as error:
         log(f"grade: {one_line(str(error))}.\nRun ./learn grade --help for usage.")
+        return BAD_USAGE
+    except SandboxError as error:
+        log(NO_SANDBOX.format(reason=one_line(str(error))))
         return BAD_USAGE
     except UnusableScenarios:
         log("grade: no student was graded. Fix or remove the scenarios above, and run it again.")

@@ -209,11 +209,13 @@ class Layout:
         uploads = self.uploads
         if uploads.unreadable:
             return " ".join(uploads.unreadable[:3])
-        if uploads.has_checkout or any(
-                entry.path.name == ".gitignore" and "/my/" in text_in(entry).split()
-                for entry in uploads.entries):
-            return ("The repository has no work in my/, which Git ignores. The student must run "
-                    '"git add --force my", commit and push.')
+        if any(entry.path.name == ".gitignore" and "/my/" in text_in(entry).split()
+               for entry in uploads.entries):
+            return ("The repository has no work in my/, which its .gitignore lists. The student "
+                    'must remove that line, run "git add my", commit and push.')
+        if uploads.has_checkout:
+            return ('The repository has no work in my/. The student must run "git add my", commit '
+                    "and push.")
         if not uploads.entries and any(path.suffix.lower() == ".json" for path in uploads.opened):
             return ("The progress file has no answers and no Raft. Export it again from the "
                     "browser that has the work, or submit raft.js from the editor's Export button.")

@@ -30,10 +30,14 @@ def process_group() -> contextlib.AbstractContextManager[int]:
     return contextlib.nullcontext(0)
 
 
-def seconds_waiting_for_cpu(pid: int) -> float:
-    """How long the process's most delayed thread was ready to run, but other work had the CPU."""
+def seconds_waiting_for_cpu(pid: int, depth: int = 0) -> float:
+    """How long the process's most delayed thread was ready to run, but other work had the CPU.
+    With a depth, it is that of its first child, or grandchild, and so on."""
     waits = [0]
-    with contextlib.suppress(OSError):  # a thread has exited, or the kernel keeps no statistics
+    # A thread may have exited, or the kernel may keep no statistics.
+    with contextlib.suppress(OSError, IndexError):
+        for _ in range(depth):
+            pid = int(Path(f"/proc/{pid}/task/{pid}/children").read_bytes().split()[0])
         for thread in Path(f"/proc/{pid}/task").iterdir():
             waits.append(int((thread / "schedstat").read_bytes().split()[1]))
     return max(waits) / 1e9

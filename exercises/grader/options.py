@@ -27,21 +27,23 @@ from system import usable_cores
 from weights import exercise_weights
 
 WARNING = """\
-This is not a sandbox. Students' code runs with your permissions, so it can
-read or change your files, use the network, or forge its result. Grade on a
-disposable machine or in a container."""
+With --no-sandbox, students' code runs with your permissions, so it can read or
+change your files and the other submissions, and use the network."""
 
 DEFAULTS = Budget()
 HELP = f"""\
 Usage: ./learn grade FOLDER [OPTION...]
-
-{WARNING}
 
 FOLDER is an unpacked download from Canvas, Gradescope or GitHub Classroom, or
 has one entry for each student, named after them: a copy of their my/ or
 ~/raft-exercises directory, a .zip or .tar.gz of it, their Raft's source file,
 or a .json file from "Export progress". Every answer is checked again, as the
 tutor checks it; progress.txt is ignored.
+
+Sandbox (default: each submission sees only its own files and the toolchain, and
+has no network; this needs Linux and bubblewrap):
+  --no-sandbox            Run students' code with your permissions; only for a
+                          disposable machine or container
 
 What to grade (default: --exercises all --levels all):
   --main-path             The main path; with --exercises 2-4, only in those
@@ -99,8 +101,9 @@ Limits for each exercise or level:
                           resident memory (default: {DEFAULTS.compile_memory // MB})
 
 Exit codes: 0 every student has full marks; 1 all were graded, and some lost
-points; 2 wrong arguments or an unusable scenario; 4 the grader itself failed;
-130 interrupted (the reports contain the finished results)."""
+points; 2 wrong arguments, an unusable scenario or no sandbox; 4 the grader
+itself failed; 130 interrupted. Incomplete results never replace a file: beside
+an existing marks.csv, they go to marks.partial.csv."""
 
 
 @dataclass(frozen=True)
@@ -117,6 +120,7 @@ class Options:
     omission_note: str
     scenarios: list[Scenario]
     scenario_feedback: bool
+    confined: bool
 
 
 class Parser(argparse.ArgumentParser):
@@ -222,6 +226,7 @@ def parse(arguments: Sequence[str]) -> Options:
     parser.add_argument("--levels", action="append", default=[])
     parser.add_argument("--scenarios", action="append", default=[], type=Path)
     parser.add_argument("--scenario-feedback", action="store_true")
+    parser.add_argument("--no-sandbox", action="store_true")
     parser.add_argument("--edition", choices=EDITIONS[1:])
     parser.add_argument("--partial-credit", action="store_true")
     parser.add_argument("--weights", action="append", default=[])
@@ -266,4 +271,4 @@ def parse(arguments: Sequence[str]) -> Options:
     return Options(given.folder, selected, levels, reports, given.jobs, budget, command,
                    exercise_weights(given.weights, exercises), given.partial_credit,
                    omission_note(exercises, lists, given.main_path, selected), scenarios,
-                   given.scenario_feedback)
+                   given.scenario_feedback, not given.no_sandbox)

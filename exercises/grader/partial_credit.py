@@ -15,6 +15,7 @@ from milestones import goal_of, milestone_share
 from program import text_of
 from renaming import renamings
 from results import Item, Parts, Reason, Result, Status
+from sandbox import Sandbox
 from toolchain import Recipe
 
 SHEETS = ("read", "break")
@@ -115,10 +116,10 @@ def examine(checker: Checker, exercise: Exercise, result: Result, baseline: int 
     return replace(result, cause=reason, share=share)
 
 
-def mark_exercise(workspace: Path, budget: Budget, exercise: Exercise, recipe: Recipe | None,
-                  item: Item, baseline: int | None) -> Iterator[Result]:
+def mark_exercise(workspace: Path, budget: Budget, sandbox: Sandbox, exercise: Exercise,
+                  recipe: Recipe | None, item: Item, baseline: int | None) -> Iterator[Result]:
     """`baseline` is the number of parts that the starter passes, or None for no partial credit."""
-    with checker_for(workspace, budget) as checker:
+    with checker_for(workspace, budget, sandbox) as checker:
         result = (checker.cpp_exercise(exercise, recipe) if recipe else
                   checker.text_exercise(exercise))
         if not result.passed:

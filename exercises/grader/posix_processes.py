@@ -21,7 +21,7 @@ def die_with_parent() -> None:
     parent gets SIGKILL finishes its task."""
 
 
-def seconds_waiting_for_cpu(pid: int) -> float:
+def seconds_waiting_for_cpu(pid: int, depth: int = 0) -> float:
     """Unknown here, so the wait counts toward the wall-clock limit."""
     return 0.0
 

@@ -2,6 +2,7 @@
 
 import csv
 import io
+import itertools
 import json
 import os
 from collections.abc import Callable, Mapping, Sequence
@@ -216,17 +217,50 @@ class Report:
     file: Path
     format: Format
 
-    def write(self, grades: Sequence[Grade]) -> None:
-        """Replaces the file atomically. Raises OSError."""
-        file = self.file.resolve()
+    def unused_partial_file(self) -> Path:
+        """marks.partial.csv for marks.csv, or else marks.partial-2.csv and so on."""
+        file = self.file.resolve() if self.file.is_symlink() else self.file
+        numbers = itertools.chain([""], (f"-{number}" for number in itertools.count(2)))
+        files = (file.with_stem(f"{file.stem}.partial{number}") for number in numbers)
+        return next(file for file in files if not os.path.lexists(file))
+
+    def write(self, grades: Sequence[Grade], target: Path) -> None:
+        """Replaces `target` atomically, with the report's permissions. Raises OSError."""
+        file = target.resolve()
         temporary = file.with_name(f".grades-{os.getpid()}.tmp")
         try:
-            temporary.write_bytes(self.format.encode(grades))
-            if file.exists():
-                temporary.chmod(file.stat().st_mode)
+            with temporary.open("wb") as stream:
+                if self.file.exists():
+                    temporary.chmod(self.file.stat().st_mode)
+                stream.write(self.format.encode(grades))
+                stream.flush()
+                os.fsync(stream.fileno())  # or a power cut could leave an empty report
             temporary.replace(file)
         finally:
             temporary.unlink(missing_ok=True)
+
+
+class ReportWriter:
+    """Saves one report during a run, and at its end. Incomplete results never replace a file that
+    this run did not create. Its methods raise OSError."""
+
+    def __init__(self, report: Report) -> None:
+        self.report = report
+        self.partial_file: Path | None = None
+
+    def save_progress(self, grades: Sequence[Grade]) -> Path:
+        self.partial_file = self.partial_file or self.report.unused_partial_file()
+        self.report.write(grades, self.partial_file)
+        return self.partial_file
+
+    def finish(self, grades: Sequence[Grade]) -> Path:
+        """Returns the file that has the results."""
+        if self.report.file.exists() and not all(grade.is_complete for grade in grades):
+            return self.save_progress(grades)
+        self.report.write(grades, self.report.file)
+        if self.partial_file:
+            self.partial_file.unlink(missing_ok=True)
+        return self.report.file
 
 
 def is_report(file: Path) -> bool:

@@ -16,6 +16,7 @@ from own_command import STARTERS
 from private_scenarios import Scenario, ScenarioLevel, write_level
 from program import RAFT, SAID_AS, CannotTell
 from results import Result, Status
+from sandbox import UNCONFINED
 
 LIBRARY_SEEDS = 1000
 REFERENCE_SEEDS = 20
@@ -81,7 +82,8 @@ def validate(scenario: Scenario, workspace: Path, rules: int, budget: Budget) ->
     (workspace / "my" / FOLDER).mkdir(parents=True)
     level = write_level(scenario, workspace / "levels", rules, REFERENCE_SEEDS)
     # A limit that was lowered for the students must not stop these longer checks.
-    with checker_for(workspace, Budget(time=max(budget.time or 0, LEVEL_SECONDS))) as checker:
+    longer = Budget(time=max(budget.time or 0, LEVEL_SECONDS))
+    with checker_for(workspace, longer, UNCONFINED) as checker:  # no student's code runs here
         if message := objection(checker, level):
             yield Result(scenario.item, Status.FAILED, message)
         else:

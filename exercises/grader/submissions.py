@@ -6,6 +6,7 @@ from contextlib import ExitStack
 from dataclasses import dataclass, field
 from pathlib import Path, PurePosixPath
 
+from checks import CHECKOUT_LINKS
 from decoding import compilable
 from execution import MB
 from exercise import Exercise
@@ -161,8 +162,8 @@ class Unpacker:
 
 
 def create_workspace(workspace: Path) -> None:
-    workspace.mkdir()
-    for name in ("code", "exercises"):  # for #include "../../code/...", as in a checkout
+    (workspace / "my").mkdir(parents=True)
+    for name in CHECKOUT_LINKS:
         (workspace / name).symlink_to(ROOT / name)
 
 

@@ -1,13 +1,16 @@
 """The commands that compile a student's C++. They are read from the build, so they have exactly
 the tutor's flags; only the input and output paths differ."""
 
+import re
 import shlex
 import subprocess
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
 from program import BUILD, turn
+
+PATH_ARGUMENT = re.compile(r"(?:-I|-L|-isystem|-Wl,-rpath(?:-link)?,)?(/.*)", re.DOTALL)
 
 
 class BuildError(Exception):
@@ -40,6 +43,24 @@ class Recipe:
         """The libraries and objects in the build directory that all students' programs use."""
         return [word for word in self.link if word.endswith((".a", ".o"))
                 and not Path(word).is_absolute() and word != value_of("-o", self.compile)]
+
+    @property
+    def link_options(self) -> list[str]:
+        """The link command without its objects, archives and output."""
+        output = ("-o", value_of("-o", self.link))
+        return [word for word in self.link if not word.endswith((".a", ".o"))
+                and word not in output and "--dependency-file" not in word]
+
+    @property
+    def inputs(self) -> Iterator[Path]:
+        """The files and folders that the commands read, apart from the student's."""
+        scratch = Path("scratch")
+        for word in (*self.compile_command(scratch)[1:], *self.link_command(scratch)[1:]):
+            if argument := PATH_ARGUMENT.fullmatch(word):
+                paths = argument[1].split(":") if word.startswith("-Wl,") else [argument[1]]
+                yield from map(Path, filter(None, paths))
+            if word.endswith("cmake_pch.hxx"):
+                yield Path(f"{word}.gch")
 
     def compile_command(self, scratch: Path) -> list[str]:
         """Run it in the parent of the student's my/."""

@@ -7,6 +7,12 @@ add_area_test(NAME grading.quick COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR
   AREAS solutions)
 add_area_test(NAME grading.layouts COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/layouts_test.py
   AREAS solutions)
+add_area_test(NAME grading.sandbox
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/sandbox_test.py Limits Scripts Toolchains
+  AREAS solutions)
+add_area_test(NAME grading.sandbox-cpp
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/sandbox_test.py Cpp AREAS grading)
+set_tests_properties(grading.sandbox grading.sandbox-cpp PROPERTIES SKIP_RETURN_CODE 77)
 add_test(NAME grading.marks COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/marks_test.py Text)
 add_test(NAME grading.scenarios
   COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/scenarios_test.py Quick)
@@ -25,7 +31,7 @@ add_area_test(NAME grading.java COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}
 add_area_test(NAME grading.class COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/class_test.py
   AREAS grading)
 set_tests_properties(grading.class grading.code-marks grading.java grading.scenarios-class
-  PROPERTIES RESOURCE_LOCK build-folder)
+  grading.sandbox-cpp PROPERTIES RESOURCE_LOCK build-folder)
 add_area_test(NAME grading.debugging
   COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/debugging_test.py AREAS coding)
 set_tests_properties(grading.debugging PROPERTIES RESOURCE_LOCK build-folder)

@@ -12,6 +12,15 @@ ROOT = Path(__file__).resolve().parents[2]
 sys.path += [str(ROOT / "exercises/grader"), str(ROOT / "exercises/tutor")]
 
 from exercise import all_exercises  # noqa: E402
+from sandbox import SandboxError, create_sandbox  # noqa: E402
+
+# Where there is no sandbox, only sandbox_test.py is skipped.
+try:
+    create_sandbox([])
+    SANDBOX_PROBLEM = ""
+except SandboxError as error:
+    SANDBOX_PROBLEM = str(error)
+OPT_OUT = ["--no-sandbox"] if SANDBOX_PROBLEM else []
 
 EXERCISES = {exercise.number: exercise for exercise in all_exercises()}
 OWN_RAFT = "own-raft/own_raft.h"
@@ -86,9 +95,10 @@ class Classroom:
 
     def start(self, *arguments, **variables):
         return subprocess.Popen(
-            [sys.executable, "-B", ROOT / "exercises/grader/grade.py", *arguments], cwd=self.top,
-            env={**os.environ, "TMPDIR": str(self.work), **variables}, stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE, stderr=subprocess.PIPE, encoding="utf-8")
+            [sys.executable, "-B", ROOT / "exercises/grader/grade.py", *arguments, *OPT_OUT],
+            cwd=self.top, env={**os.environ, "TMPDIR": str(self.work), **variables},
+            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
+            encoding="utf-8")
 
     def run(self, *arguments, **variables):
         with self.start(*arguments, **variables) as grader:

@@ -52,11 +52,10 @@ class Command(unittest.TestCase):
         self.assertEqual((processes_in(room.work), os.listdir(room.work)), ([], []))
 
     def test_a_program_that_never_replies_is_started_once(self):
-        starts = self.room.top / "starts"
-        self.room.add("ada", {"run.sh": f"#!/bin/sh\necho >>'{starts}'\nsleep 600\n"})
+        self.room.add("ada", {"run.sh": "#!/bin/sh\necho start >>log\ncat log >&2\nsleep 600\n"})
         self.room.grade("--command", "./run.sh", "--levels", "1-3", "--time-limit", "1")
         self.assertEqual([*statuses(self.room.students()["ada"]).values()], ["timeout"] * 3)
-        self.assertEqual(starts.read_bytes(), b"\n")
+        self.assertEqual(result_of(self.room.students()["ada"], "level 3")["output"], "start")
         self.assertEqual(processes_in(self.room.work), [])
 
     def test_the_teachers_mistakes_are_not_the_students(self):

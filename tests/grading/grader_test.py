@@ -2,13 +2,14 @@
 """The parts of `./learn grade`, and whole runs that need no compiler."""
 
 import csv
+import glob
 import io
 import json
 import os
 import re
-import select
 import signal
 import stat
+import time
 import unittest
 import zipfile
 from dataclasses import replace
@@ -16,18 +17,18 @@ from pathlib import PurePosixPath
 from unittest import mock
 from xml.etree import ElementTree
 
-from classroom import (EXERCISES, OWN_RAFT, ROOT, Classroom, inside, path_of, processes_in,
-                       result_of, snapshot, solutions, starters, statuses)
+from classroom import (EXERCISES, OPT_OUT, OWN_RAFT, ROOT, Classroom, inside, path_of,
+                       processes_in, result_of, snapshot, solutions, starters, statuses)
 
 import checks
 import console
+import grading
 import options
 import reports
 import sources
 from escaping import spreadsheet_text
 from execution import MB, Limits, execute
 from processes import adopt_orphans
-from program import RAFT
 from results import Grade, Item, Result, Status
 from roster import find_students
 from submissions import Unpacker, recognizer_for
@@ -331,7 +332,6 @@ class WholeRuns(InClassroom):
         before = snapshot(self.room.folder)
         done = self.room.grade("--exercises", "1.2,2.3", "-o", "out.CSV", "-o", "out.xml")
         self.assertEqual(done.returncode, 1, done.stderr)
-        self.assertTrue(done.stderr.startswith("This is not a sandbox."))
         self.assertRegex(done.stdout, r"ada +2/2  passed\n +Same as the book's code: 2\.3\.\n"
                                       r"bob +0/2  failed\n")
         self.assertEqual(statuses(self.room.students()["bob"]),
@@ -383,36 +383,64 @@ class WholeRuns(InClassroom):
         self.assertEqual(done.returncode, 2)
         self.assertIn("has no submissions", done.stderr)
 
-    def test_help_warns_and_fits_80_columns(self):
-        self.assertIn("This is not a sandbox.", options.HELP)
+    def test_help_fits_80_columns(self):
         self.assertLessEqual(max(map(len, options.HELP.splitlines())), 80)
 
-    def test_ctrl_c_stops_everything_and_keeps_finished_results(self):
+    def interrupt(self):
+        """Presses Ctrl-C after ada is graded, while bob's program runs."""
         self.room.add("ada", ANSWERS)
-        self.room.add("bob", {path_of("1.2"): "BLOCK"})
-        started = self.room.top / "started"
-        os.mkfifo(started)
-        simulator = self.fake_simulator(f"""
-            grep -q BLOCK "$2" || exec "{RAFT}" "$@"
-            setsid sleep 600 &
-            echo >"{started}"
-            exec sleep 600""")
-        fifo = os.open(started, os.O_RDWR)
-        self.addCleanup(os.close, fifo)
+        self.room.add("bob", ANSWERS | {"own-raft/run.sh": "setsid sleep 600 & >started; wait"})
         # Background jobs inherit an ignored SIGINT, which the grader would respect.
         signal.signal(signal.SIGINT, signal.default_int_handler)
-        with self.room.start(self.room.folder, "--exercises", "1.2", "-j", "1", "-o", "out.json",
-                             RAFT_PROGRAM=simulator) as grader:
-            self.assertTrue(select.select([fifo], [], [], 300)[0])
+        with self.room.start(self.room.folder, "--exercises", "1.2", "--levels", "1", "-j", "1",
+                             "--command", "sh run.sh", "-o", "out.json") as grader:
+            while grader.poll() is None and not glob.glob(f"{self.room.work}/*/*/my/*/started"):
+                time.sleep(0.05)
             grader.send_signal(signal.SIGINT)
-            grader.communicate()
-        self.assertEqual(grader.returncode, 130)
+            _, errors = grader.communicate()
+        self.assertEqual(grader.returncode, 130, errors)
+        return errors
+
+    def test_ctrl_c_stops_everything_and_keeps_finished_results(self):
+        self.interrupt()
         self.assertFalse(self.room.report()["complete"])
         students = self.room.students()
         self.assertEqual((students["ada"]["points"], students["bob"]["points"]), (1, None))
         self.assertEqual(result_of(students["bob"], "exercise 1.2")["status"], "not-graded")
         self.assertEqual(processes_in(self.room.work), [])
         self.assertEqual(os.listdir(self.room.work), [])
+
+    def test_ctrl_c_replaces_no_file(self):
+        earlier = [self.room.top / name for name in ("out.json", "out.partial.json")]
+        for file in earlier:
+            file.write_bytes(b"earlier")
+            file.chmod(0o600)
+        self.assertIn("did not replace out.json", self.interrupt())
+        self.assertEqual([file.read_bytes() for file in earlier], [b"earlier"] * 2)
+        partial = self.room.top / "out.partial-2.json"
+        self.assertEqual(json.loads(partial.read_bytes())["students"][0]["points"], 1)
+        self.assertEqual(stat.S_IMODE(partial.stat().st_mode), 0o600)
+
+    def test_a_grader_failure_does_not_replace_a_report(self):
+        self.room.add("ada", ANSWERS)
+        self.room.grade("--exercises", "1.2")
+        done = self.room.grade("--exercises", "1.2", RAFT_PROGRAM=self.fake_simulator("exit 9"))
+        self.assertEqual((done.returncode, self.room.students()["ada"]["points"]), (4, 1))
+        self.assertIn("Wrote out.partial.json", done.stderr)
+
+    def test_the_periodic_save_has_its_own_file_until_the_run_ends(self):
+        self.room.add("ada", ANSWERS)
+        self.room.add("bob", ANSWERS)
+        report, partial = self.room.top / "out.json", self.room.top / "out.partial.json"
+        report.write_bytes(b"earlier")
+        run = grading.GradingRun(options.parse([
+            str(self.room.folder), "--exercises", "1.2", "-j", "1", "-o", str(report), *OPT_OUT]))
+        run.sandboxes = run.create_sandboxes()
+        with mock.patch("grading.SAVE_INTERVAL_SECONDS", -1), mock.patch("console.log"):
+            run.check(self.room.work)
+        self.assertEqual((report.read_bytes(), partial.exists()), (b"earlier", True))
+        run.save(reports.ReportWriter.finish)
+        self.assertEqual((self.room.report()["complete"], partial.exists()), (True, False))
 
 
 if __name__ == "__main__":

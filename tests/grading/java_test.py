@@ -238,8 +238,8 @@ class InAClass(unittest.TestCase):
         if missing := [tool for tool in ("go", "node") if not shutil.which(tool)]:
             self.fail(f"This test needs {' and '.join(missing)}. Run ./learn setup java.")
         room = Classroom(self.addCleanup)
-        room.add("cpp", {OWN_RAFT: f'#include "{ROOT}/tests/exercises/election_only.h"\n'
-                                   "using OwnRaft = raft::ElectionOnly;\n"})
+        room.add("cpp", {OWN_RAFT: (ROOT / "tests/exercises/election_only.h").read_bytes()
+                         + b"using OwnRaft = raft::ElectionOnly;\n"})
         room.add("python", {"raft.py": (ROOT / "tests/own_raft_pipe/election.py").read_bytes()})
         room.add("js", {"raft.js": (ROOT / "tests/exercises/javascript/raft.js").read_bytes()})
         room.add("go", {"raft.go": go_test.SOLUTION})

@@ -120,9 +120,9 @@ class Runs(unittest.TestCase):
         self.assertIn("default-jdk-headless", result_of(java, "level 1")["message"])
 
     def test_builds_that_succeed_fail_and_exceed_a_limit(self):
-        room, builds = self.room, self.room.top / "builds"
+        room = self.room
         for student, script in {
-                "builds": f"echo >>'{builds}'; cp source.py raft.py",
+                "builds": "mkdir only-once && cp source.py raft.py",
                 "fails": "echo 'warning: unused'; echo 'error[E1]: no such name' >&2; exit 1",
                 "loops": "while :; do (i=0; while [ $i -lt 9999 ]; do i=$((i+1)); done); done",
                 "grows": "python3 -c 'import time; x = b\"x\" * 300_000_000; time.sleep(600)'",
@@ -133,7 +133,6 @@ class Runs(unittest.TestCase):
                    "-o", "out.csv", "-o", "out.xml")
         self.assertEqual(self.statuses(), {"builds": {"passed"}, "fails": {"compile-error"},
                                            "loops": {"compile-limit"}, "grows": {"compile-limit"}})
-        self.assertEqual(builds.read_bytes(), b"\n")
         with (room.top / "out.csv").open(encoding="utf-8-sig") as file:
             table = {row["student"]: row["details"] for row in csv.DictReader(file)}
         suites = ElementTree.parse(room.top / "out.xml")

@@ -299,8 +299,8 @@ class GitHubClassroom(LayoutTest):
     def test_the_books_own_files_are_not_graded(self):
         self.assertEqual(self.assert_work(BOOK | MY).notes, "")
         for options in (EXERCISE_OPTIONS, LEVEL_OPTIONS):
-            self.assert_problem(BOOK, "git add --force my", options)
-        self.assert_problem(CLONE | {".gitignore": "/build/\n/my/\n"}, "git add --force my")
+            self.assert_problem(BOOK, 'must run "git add my"', options)
+        self.assert_problem(CLONE | {".gitignore": "/build/\n/my/\n"}, "remove that line")
 
 
 if __name__ == "__main__":

@@ -91,7 +91,7 @@ class Class(Exam):
         self.write("disk.raft", "node storage\nagree x=1\ncrash S2\ndisk S2 loses segments\n")
         self.write("idle.raft", "run 10ms\nexpect safe\n")
         self.room.add("ada", {"raft.py": f"open({str(self.room.top / 'ran')!r}, 'w')"})
-        done = self.room.grade("--levels", "1", "--scenarios", "exam")
+        done = self.room.grade("--levels", "1", "--scenarios", "exam", "--no-sandbox")
         self.assertEqual(done.returncode, 2, done.stderr)
         for text in ("exam/typo.raft does not pass", "typo.raft:2:1",
                      "exam/false.raft does not pass",

@@ -92,9 +92,13 @@ class Grader(InFolder):
         for student, answer in (("ada", "solution"), ("bob", "starter")):
             shutil.copytree(source / answer,
                             self.folder / "class" / student / source.parent.name / source.name)
-        done = subprocess.run([*PYTHON, as_macos.__file__, ROOT / "exercises/grader/grade.py",
-                               "class", "--exercises", "1.2", "-o", "out.json"], cwd=self.folder,
-                              capture_output=True, encoding="utf-8", check=False)
+        command = [*PYTHON, as_macos.__file__, ROOT / "exercises/grader/grade.py",
+                   "class", "--exercises", "1.2", "-o", "out.json"]
+        refused, done = (subprocess.run(command + more, cwd=self.folder, capture_output=True,
+                                        encoding="utf-8", check=False)
+                         for more in ([], ["--no-sandbox"]))
+        self.assertEqual(refused.returncode, 2, refused.stderr)
+        self.assertRegex(refused.stderr, r"(?s)only on Linux.*--no-sandbox")
         self.assertEqual(done.returncode, 1, done.stderr)
         students = json.loads((self.folder / "out.json").read_bytes())["students"]
         self.assertEqual([student["results"][0]["status"] for student in students],

@@ -1,0 +1,294 @@
+#!/usr/bin/python3
+"""What a submission can reach. Every file that one asks for is a stand-in that the test has made,
+or one of the book's, and the only address is that of the test's own listener."""
+
+import os
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from collections.abc import Mapping
+from dataclasses import replace
+from pathlib import Path
+from unittest import mock
+
+import grader_test
+from classroom import (EXERCISES, OWN_RAFT, ROOT, SANDBOX_PROBLEM, Classroom, path_of,
+                       processes_in, result_of, solutions)
+
+from execution import Execution, execute
+from processes import adopt_orphans, seconds_waiting_for_cpu
+from program import BUILD
+from sandbox import READ, WRITE, Sandbox, SandboxError, create_sandbox
+from selection import UsageError
+
+SECRET = "stand-in-4711"
+RAFT = (ROOT / "tests/exercises/python/raft.py").read_text(encoding="utf-8")
+SCRIPTS = ("--levels", "1", "--build", "sh build.sh", "--command", "sh run.sh")
+
+
+def write(file: Path, text: str = SECRET) -> Path:
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_text(text + "\n", encoding="utf-8")
+    file.chmod(0o755)
+    return file
+
+
+def printing_readable(*files: Path | str) -> str:
+    """A script that names those of the files that it can read, and then fails."""
+    return "".join(f"test -r '{file}' && echo 'can read {file}' >&2\n"
+                   for file in files) + "echo finished >&2; exit 1\n"
+
+
+class InClassroom(unittest.TestCase):
+    def setUp(self) -> None:
+        self.room = Classroom(self.addCleanup)
+
+    def report_on(self, student: str, item: str = "level 1") -> str:
+        result = result_of(self.room.students()[student], item)
+        return f"{result['message']}\n{result['output']}".strip()
+
+    def build_output(self, script: str, **variables: str) -> str:
+        self.room.add("ada", {"build.sh": script})
+        done = self.room.grade(*SCRIPTS, **variables)
+        self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
+        return self.report_on("ada").removeprefix("Compile error:").strip()
+
+
+class Limits(grader_test.Limiting):
+    """The same limits and statuses as without a sandbox."""
+
+    def sandbox(self) -> Sandbox:
+        return create_sandbox([]).mounting(WRITE, {self.room.work: self.room.work})
+
+    def shell(self, script: str, **limits: int) -> Execution:
+        adopt_orphans()
+        return execute(["sh", "-c", script], replace(self.LIMITS, **limits), self.room.work,
+                       sandbox=self.sandbox())
+
+    def test_a_signal_is_told_from_an_exit_code_and_adds_no_output(self) -> None:
+        for script, code in (("kill -SEGV $$", -signal.SIGSEGV), ("exit 255", 255), ("exit 1", 1)):
+            done = self.shell(script).done
+            self.assertEqual((done.code, done.printed.text), (code, ""))
+
+    def test_cpu_time_is_measured(self) -> None:
+        self.assertGreater(self.shell("while :; do :; done", cpu_seconds=1).cpu_seconds, 0.8)
+        stopped = self.shell("while :; do :; done", cpu_seconds=1, in_total=True)
+        self.assertGreater(stopped.cpu_seconds, 0.8)
+
+    def test_the_wait_for_a_core_is_that_of_the_program(self) -> None:
+        names = []
+
+        def record(pid: int, depth: int) -> float:
+            with mock.patch("pathlib.Path.iterdir", autospec=True, return_value=[]) as iterdir:
+                seconds_waiting_for_cpu(pid, depth)
+            names.extend((call.args[0].parent / "comm").read_bytes() for call in iterdir.mock_calls)
+            return 0 if b"sleep\n" in names else 20
+
+        with mock.patch("execution.seconds_waiting_for_cpu", record):
+            self.shell("exec sleep 600", wall_seconds=0)
+        self.assertIn(b"sleep\n", names)
+
+    def test_a_broken_sandbox_is_not_the_programs_failure(self) -> None:
+        absent = self.room.top / "absent"
+        with self.assertRaisesRegex(SandboxError, "absent"):
+            execute(["true"], self.LIMITS, self.room.work,
+                    sandbox=self.sandbox().mounting(READ, {absent: absent}))
+
+
+class Scripts(InClassroom):
+    def test_neither_a_build_nor_a_program_reaches_other_files(self) -> None:
+        room = self.room
+        in_checkout = tempfile.TemporaryDirectory(dir=BUILD)
+        self.addCleanup(in_checkout.cleanup)
+        files = [write(room.top / "teacher/exam.txt"), write(room.top / "home/.cache/ccache/a"),
+                 write(Path(in_checkout.name, "marks.csv"))]
+        other = room.add("cy", {"build.sh": "exit 1"}) / "build.sh"
+        script = "".join(f"{{ echo changed >'{file}'; }} 2>/dev/null\n" for file in (
+            files[0], room.top / "created"))
+        script = printing_readable(
+            *files[1:], other, "../../../2/my", EXERCISES["1.2"].solution, ROOT / "code/plain",
+            ROOT / "tests/exercises/python/raft.py", f"/proc/{os.getpid()}/cmdline",
+            files[0]).replace("echo finished", script + 'echo "finished$TOKEN"')
+        room.add("ada", {"build.sh": script})
+        room.add("bob", {"build.sh": "true", "run.sh": script})
+        room.grade(*SCRIPTS, HOME=str(room.top / "home"), TOKEN=SECRET)
+        self.assertEqual(self.report_on("ada"), "Compile error:\n\nfinished")
+        self.assertEqual(result_of(room.students()["bob"], "level 1")["output"], "finished")
+        self.assertEqual(files[0].read_text(encoding="utf-8"), SECRET + "\n")
+        self.assertFalse((room.top / "created").exists())
+
+    def test_there_is_no_network(self) -> None:
+        listener = socket.create_server(("127.0.0.1", 0))
+        self.addCleanup(listener.close)
+        listener.setblocking(False)
+        script = f"bash -c 'echo >/dev/tcp/127.0.0.1/{listener.getsockname()[1]}'; exit 1"
+        self.assertIn("Connection refused", self.build_output(script))
+        self.assertRaises(BlockingIOError, listener.accept)
+
+    def test_a_program_has_no_privileges_even_under_root(self) -> None:
+        self.assertRegex(self.build_output("grep CapEff /proc/self/status; exit 1"), r"\s0{16}$")
+
+    def test_submissions_share_no_writable_folder(self) -> None:
+        note = self.room.top.name
+        script = (f'for folder in /tmp /dev/shm "$HOME" .. ../.. ../../..; do\n'
+                  f'  cat "$folder/{note}"; echo {SECRET} >"$folder/{note}"; done 2>/dev/null\n'
+                  "exit 1")
+        for student in ("ada", "bob"):
+            self.room.add(student, {"build.sh": script})
+        self.room.grade(*SCRIPTS, "-j", "1")
+        self.assertIn("printed nothing", self.report_on("bob"))
+
+    def test_a_private_scenario_is_visible_only_while_it_runs(self) -> None:
+        room = self.room
+        for name in ("first", "second"):
+            write(room.top / f"exam/{name}.raft", "servers 1\nagree x=1 within 1s")
+        original = write(room.top / "teacher/notes.txt")
+        room.add("ada", {"raft.py": RAFT, "build.sh": f"ln -s '{original}' link; mkfifo pipe",
+                         "run.sh": f"""
+            scenarios=$(find '{room.top}' -name '*.raft' -exec basename {{}} ';')
+            echo "$scenarios" >>notes; echo "$scenarios" >>"$HOME/notes"
+            echo sees $(cat link notes "$HOME/notes" 2>/dev/null | sort -u) >&2
+            exec python3 raft.py"""})
+        done = room.grade(*SCRIPTS, "--scenarios", "exam", "--scenario-feedback")
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        ada = room.students()["ada"]
+        self.assertEqual([(one["status"], one["output"])
+                          for one in ada["results"] + ada["scenarios"]],
+                         [("passed", "sees"), ("passed", "sees first.raft"),
+                          ("passed", "sees second.raft")])
+
+    def test_a_program_dies_with_a_killed_grader(self) -> None:
+        self.room.add("ada", {"build.sh": "setsid sleep 600 & >started; wait"})
+        with self.room.start(self.room.folder, *SCRIPTS) as grader:
+            while grader.poll() is None and not any(self.room.work.glob("*/*/my/*/started")):
+                time.sleep(0.05)
+            self.assertTrue(processes_in(self.room.work))
+            grader.kill()
+        deadline = time.monotonic() + 60
+        while processes_in(self.room.work) and time.monotonic() < deadline:
+            time.sleep(0.05)
+        self.assertEqual(processes_in(self.room.work), [])
+
+    def test_without_a_sandbox_nothing_runs_until_the_teacher_opts_out(self) -> None:
+        room, ran = self.room, self.room.top / "ran"
+        bwrap = write(room.top / "bin/bwrap", "#!/bin/sh\necho 'bwrap: no namespaces' >&2; exit 1")
+        path = f"{bwrap.parent}:{os.environ['PATH']}"
+        room.add("ada", {"build.sh": f">'{ran}'; exit 1"})
+        done = room.grade(*SCRIPTS, PATH=path)
+        self.assertEqual(done.returncode, 2)
+        self.assertRegex(done.stderr, r"(?s)\Agrade: no student.*no namespaces.*--no-sandbox")
+        self.assertFalse(ran.exists() or (room.top / "out.json").exists())
+        done = room.grade(*SCRIPTS, "--no-sandbox", PATH=path)
+        self.assertEqual((done.returncode, ran.exists()), (1, True))
+        self.assertIn("runs with your permissions", done.stderr)
+
+
+class Toolchains(InClassroom):
+    def setUp(self) -> None:
+        super().setUp()
+        self.home = self.room.top / "home"
+
+    def variables(self, *folders: Path) -> Mapping[str, str]:
+        return {"HOME": str(self.home), "PATH": ":".join([*map(str, folders), os.environ["PATH"]])}
+
+    def test_tools_in_the_home_directory_work_and_reveal_nothing_beside_them(self) -> None:
+        home, nvm = self.home, self.home / ".nvm/versions/node/v1"
+        write(nvm / "bin/node", f"#!/bin/sh\ncat '{write(nvm / 'lib/data', 'node works')}'")
+        ruby = write(home / ".rbenv/versions/3/bin/ruby", "#!/bin/sh\necho ruby works")
+        write(home / ".rbenv/shims/ruby", f"#!/bin/sh\nexec '{ruby}'")
+        lua = write(home / ".local/share/lua/bin/lua", "#!/bin/sh\necho lua works")
+        write(home / ".local/bin/zig", "#!/bin/sh\necho zig works")
+        (home / ".local/bin/lua").symlink_to(os.path.relpath(lua, home / ".local/bin"))
+        write(home / ".cargo/registry/crate", "crate is there")
+        private = [write(home / name) for name in (
+            "exam.txt", ".local/bin/upload-marks", ".local/share/notes", "course/bin/upload-marks",
+            ".cargo/credentials.toml", ".nvm/versions/node/v1/etc/npmrc")]
+        private.append(write(home / ".cargo/config.toml", f"token = '{SECRET}'"))
+        script = ('node; ruby; lua; zig; cat "$CARGO_HOME/registry/crate"\n'
+                  f"{{ echo >'{nvm}/lib/data'; }} 2>/dev/null && echo can write\n")
+        output = self.build_output(script + printing_readable(*private), **self.variables(
+            nvm / "bin", home / ".rbenv/shims", home / ".local/bin", home / "course/bin"),
+            CARGO_HOME=str(home / ".cargo"))
+        self.assertEqual(output.splitlines(), ["node works", "ruby works", "lua works", "zig works",
+                                               "crate is there", "finished"])
+
+    def test_a_virtual_environment_in_the_course_folder(self) -> None:
+        top = self.room.top
+        subprocess.run([sys.executable, "-m", "venv", "--without-pip", top], check=True)
+        write(next(top.glob("lib/*/site-packages")) / "extra.py", "print('extra works')")
+        script = "python3 -c 'import extra'\n" + printing_readable(write(top / "exam/a.raft"))
+        self.assertEqual(self.build_output(script, **self.variables(top / "bin")),
+                         "extra works\nfinished")
+
+    def test_a_file_that_the_teachers_command_names_is_readable(self) -> None:
+        script = write(self.home / "my course/build.sh",
+                       printing_readable(write(self.home / "my course/exam.txt")))
+        self.room.add("ada", {"run.sh": "true"})
+        self.room.grade("--levels", "1", "--build", f"sh '{script}'", "--command", "sh run.sh")
+        self.assertEqual(self.report_on("ada"), "Compile error:\n\nfinished")
+
+    def test_a_tool_that_fails_in_the_sandbox_costs_no_points(self) -> None:
+        real = write(self.home / "elsewhere/node", "#!/bin/sh")
+        write(self.home / "bin/node", f"#!/bin/sh\nexec '{real}'")
+        self.room.add("ada", {"raft.js": "reply.wakeAt = 1"})
+        for options in ((), ("--command", "node raft.js")):
+            (self.room.top / "out.json").unlink(missing_ok=True)
+            done = self.room.grade("--levels", "1", *options, **self.variables(self.home / "bin"))
+            self.assertEqual((done.returncode, self.room.students()["ada"]["points"]), (4, None))
+            self.assertIn("node does not work in the sandbox", self.report_on("ada"))
+
+    def test_private_files_inside_a_toolchain_are_rejected(self) -> None:
+        node = write(self.home / "node/bin/node", "#!/bin/sh")
+        self.room.add("ada", {"raft.js": "reply.wakeAt = 1"})
+        done = self.room.grade("--levels", "1", "-o", node.with_name("marks.csv"),
+                               **self.variables(node.parent))
+        self.assertEqual(done.returncode, 2)
+        self.assertRegex(done.stderr, "every submission could read .*marks.csv")
+        with self.assertRaisesRegex(UsageError, "could read .*code/exam"):
+            create_sandbox([ROOT / "code/exam"]).reading([ROOT / "code"])
+
+    def test_a_checkout_inside_a_toolchain_stays_hidden(self) -> None:
+        sandbox = create_sandbox([ROOT / "class"]).reading([ROOT.parent, ROOT / "code"])
+        done = subprocess.run(sandbox.command(["ls"], ROOT), capture_output=True, check=True)
+        self.assertEqual(done.stdout, b"code\n")
+
+
+class Cpp(InClassroom):
+    def test_the_compiler_and_the_tests_reach_no_other_files(self) -> None:
+        exam = write(self.room.top / "exam.txt")
+        hidden = [exam, EXERCISES["1.1"].solution, ROOT / "tests/exercises/one_class.h",
+                  self.room.add("bob", solutions("1.1")) / path_of("1.1"),
+                  "../../../code/plain/election/raft.h"]
+        checks = "".join(f'#if __has_include("{file}")\n#error can read {file}\n#endif\n'
+                         for file in hidden)
+        checks += f"""
+            #include <cstdio>
+            static const int opened = std::puts(
+                std::fopen("{exam}", "r") || std::fopen("../my/new", "w") ? "opened" : "confined");
+            """
+        self.room.add("ada", {
+            path_of("1.1"): checks + '#include "../../../code/core/random.h"\n'
+                            + EXERCISES["1.1"].solved_text(),
+            OWN_RAFT: checks.replace("../../../", "../../")
+                      + (ROOT / "tests/exercises/election_only.h").read_text(encoding="utf-8")
+                      + "using OwnRaft = raft::ElectionOnly;\n"})
+        self.room.grade("--exercises", "1.1", "--levels", "1")
+        self.assertEqual([self.report_on("ada", item) for item in ("exercise 1.1", "level 1")],
+                         ["confined"] * 2)
+        self.assertEqual(self.room.students()["ada"]["status"], "passed")
+
+    def test_a_debugging_exercise_cannot_include_the_books_fix(self) -> None:
+        self.room.add("ada", {path_of("6.6"): f'#include "{EXERCISES["6.6"].starter}"\n'})
+        self.room.grade("--exercises", "6.6")
+        self.assertIn("No such file", self.report_on("ada", "exercise 6.6"))
+
+
+if __name__ == "__main__":
+    if SANDBOX_PROBLEM:
+        print(f"skipped: {SANDBOX_PROBLEM}")
+        sys.exit(77)
+    unittest.main()
