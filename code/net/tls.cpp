@@ -4,9 +4,13 @@
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
+#include <unistd.h>
 
 #include <array>
+#include <atomic>
+#include <cstdlib>
 #include <system_error>
+#include <thread>
 #include <utility>
 
 #include "core/ensure.h"
@@ -19,6 +23,41 @@ namespace {
 // gRPC closes a connection that does not negotiate h2. Offering it as the second choice lets both
 // sides get far enough to report that the protocols differ.
 constexpr std::array<unsigned char, 8> alpn_protocols = {4, 'r', 'a', 'f', 't', 2, 'h', '2'};
+
+// OpenSSL frees its global state when the process exits. A replica can still be running then, if it
+// is a global variable or the program calls exit(). Its thread therefore holds an OpenSslUse around
+// each use of OpenSSL, and does nothing if that is false.
+class OpenSslUse {
+ public:
+  OpenSslUse() { ++users_; }
+  ~OpenSslUse() { --users_; }
+  OpenSslUse(const OpenSslUse&) = delete;
+  OpenSslUse& operator=(const OpenSslUse&) = delete;
+
+  explicit operator bool() const { return !exiting_; }
+
+  // Call this after OpenSSL has registered its own exit handler, so that ours runs first.
+  static void end_at_exit() {
+    static const pid_t process = ::getpid();
+    [[maybe_unused]] static const int registered = std::atexit([] {
+      if (::getpid() != process) return;  // a forked child has no thread to wait for
+      exiting_ = true;
+      while (users_ > 0) std::this_thread::yield();
+    });
+  }
+
+ private:
+  static inline std::atomic<int> users_ = 0;
+  static inline std::atomic<bool> exiting_ = false;
+};
+
+void free_context(SSL_CTX* context) {
+  if (const OpenSslUse use; use) SSL_CTX_free(context);
+}
+
+void free_session(SSL* ssl) {
+  if (const OpenSslUse use; use) SSL_free(ssl);
+}
 
 int select_protocol(SSL*, const unsigned char** selected, unsigned char* size,
                     const unsigned char* offered, unsigned offered_size, void*) {
@@ -61,7 +100,8 @@ std::expected<TlsContext, std::string> load_tls_context(const TlsCertificates& f
     return std::unexpected("cannot load the " + what + " '" + file + "': " + take_openssl_error());
   };
   ERR_clear_error();
-  TlsContext context(SSL_CTX_new(TLS_method()), SSL_CTX_free);
+  TlsContext context(SSL_CTX_new(TLS_method()), free_context);
+  OpenSslUse::end_at_exit();
   SSL_CTX* const raw = context.get();
   if (raw == nullptr) return std::unexpected("cannot set up TLS: " + take_openssl_error());
   if (SSL_CTX_get_min_proto_version(raw) < TLS1_2_VERSION) {
@@ -92,19 +132,24 @@ std::expected<TlsContext, std::string> load_tls_context(const TlsCertificates& f
 }
 
 TlsSession::TlsSession(TlsContext context)
-    : context_(std::move(context)), ssl_(SSL_new(context_.get()), SSL_free) {
+    : context_(std::move(context)), ssl_(nullptr, free_session) {
+  const OpenSslUse use;
+  if (!use) return;
+  ssl_.reset(SSL_new(context_.get()));
   ensure(ssl_ != nullptr, "a TLS context, and memory for a session");
   SSL_set_bio(ssl_.get(), BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()));
 }
 
 TlsSession TlsSession::server(TlsContext context) {
   TlsSession session(std::move(context));
-  SSL_set_accept_state(session.ssl_.get());
+  if (const OpenSslUse use; use) SSL_set_accept_state(session.ssl_.get());
   return session;
 }
 
 TlsSession TlsSession::client(TlsContext context, const std::string& host) {
   TlsSession session(std::move(context));
+  const OpenSslUse use;
+  if (!use) return session;
   SSL* const ssl = session.ssl_.get();
   SSL_set_connect_state(ssl);
   SSL_set_alpn_protos(ssl, alpn_protocols.data(), alpn_protocols.size());
@@ -128,6 +173,8 @@ TlsSession TlsSession::client(TlsContext context, const std::string& host) {
 
 std::expected<void, std::string> TlsSession::decrypt(std::string_view received,
                                                      std::string& plaintext) {
+  const OpenSslUse use;
+  if (!use) return std::unexpected("the process is exiting");
   SSL* const ssl = ssl_.get();
   ERR_clear_error();
   std::size_t size = 0;
@@ -151,14 +198,21 @@ std::expected<void, std::string> TlsSession::decrypt(std::string_view received,
   return std::unexpected(message);
 }
 
-bool TlsSession::handshake_done() const { return SSL_is_init_finished(ssl_.get()) == 1; }
+bool TlsSession::handshake_done() const {
+  const OpenSslUse use;
+  return use && SSL_is_init_finished(ssl_.get()) == 1;
+}
 
 void TlsSession::encrypt(std::string_view plaintext) {
+  const OpenSslUse use;
+  if (!use) return;
   std::size_t written = 0;
   SSL_write_ex(ssl_.get(), plaintext.data(), plaintext.size(), &written);
 }
 
 void TlsSession::take_output(std::string& output) {
+  const OpenSslUse use;
+  if (!use) return;
   BIO* const pending = SSL_get_wbio(ssl_.get());
   std::size_t size = BIO_ctrl_pending(pending);
   if (size == 0) return;
@@ -168,6 +222,8 @@ void TlsSession::take_output(std::string& output) {
 }
 
 std::optional<std::vector<std::string>> TlsSession::certificate_names() const {
+  const OpenSslUse use;
+  if (!use) return std::vector<std::string>();  // no name is verified
   const X509* const certificate = SSL_get0_peer_certificate(ssl_.get());
   if (certificate == nullptr) return std::nullopt;
   auto* const names = static_cast<GENERAL_NAMES*>(
