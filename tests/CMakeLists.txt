@@ -100,6 +100,10 @@ if(TARGET raft-net)
   optimise(-Og key-list)
   add_area_test(NAME net.recovery_of_processes AREAS member COMMAND ${PYTHON} -B
     ${CMAKE_CURRENT_SOURCE_DIR}/net/recovery_test.py $<TARGET_FILE:key-list>)
+  if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+    add_area_test(NAME net.io_faults AREAS member COMMAND ${PYTHON} -B
+      ${CMAKE_CURRENT_SOURCE_DIR}/net/io_faults_test.py $<TARGET_FILE:key-list>)
+  endif()
 endif()
 if(TARGET raft-service)
   raft_tests(service raft-service AREAS unit service-asan)

@@ -8,6 +8,7 @@
 #include "net/small_file.h"
 #include "storage/encoding.h"
 #include "storage/log_reader.h"
+#include "storage/snapshot_file.h"
 #include "storage/whole_file.h"
 
 namespace raft::net {
@@ -92,7 +93,22 @@ std::expected<LogDirectory, std::string> inspect_log(const std::string& path,
   log.has_segments = std::ranges::any_of(
       *files, [](const std::string& file) { return storage::segment_number(file).has_value(); });
   log.manifest = *manifest;
+  const bool has_snapshot = std::ranges::any_of(
+      *files, [](const std::string& file) { return storage::snapshot_index(file).has_value(); });
+  log.has_snapshot = has_snapshot || (log.manifest && log.manifest->snapshot != LogIndex{});
   return log;
+}
+
+std::expected<void, std::string> check_not_a_log(const std::string& path,
+                                                 const storage::DiskReader& root) {
+  const auto names = root.list();
+  if (!names) return std::unexpected(names.error().text);
+  for (const std::string& name : *names) {
+    if (!storage::segment_number(name) && !storage::snapshot_index(name)) continue;
+    return std::unexpected(path + ": the directory holds the files of a log, such as " + name +
+                           "; use the directory that contains it, or an empty one");
+  }
+  return {};
 }
 
 std::string describe_mismatch(const std::string& path, const FileMismatch& mismatch) {
@@ -125,6 +141,9 @@ std::expected<void, std::string> sync_log_directory(const LogDirectory& log,
   } else if (!log.has_segments) {
     const auto files = storage::list_log_files(disk);
     if (!files) return std::unexpected(storage::to_string(files.error()));
+    if (!files->segments.empty()) {
+      return std::unexpected("a log appeared in the directory during the start; try again");
+    }
     if (files->unfinished_manifest) {
       works.emplace_back(storage::Remove{storage::unfinished_manifest});
     }

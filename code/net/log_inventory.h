@@ -44,9 +44,12 @@ struct LogDirectory {
   bool exists = false;
   bool empty = true;
   bool has_segments = false;
+  bool has_snapshot = false;  ///< as a file, or according to the manifest
   std::optional<storage::Manifest> manifest = {};
 
   storage::BatchEnd synced() const { return manifest ? manifest->synced : storage::BatchEnd{}; }
+  /// Whether a server has ever saved a vote or an entry here.
+  bool was_written() const { return has_segments || synced().segment != 0; }
 };
 
 /// Opens the subdirectory `name` of `root`, which is open at `path`, for reading. Null if there is
@@ -62,6 +65,11 @@ std::expected<LogDirectory, std::string> inspect_log(const std::string& path,
 std::expected<LogDirectory, std::string> inspect_log(const std::string& path,
                                                      const storage::DiskReader* disk,
                                                      const std::string& name);
+
+/// Fails if `root`, which is open at `path`, is itself a log's directory. A first start there would
+/// add files that make the log unusable.
+std::expected<void, std::string> check_not_a_log(const std::string& path,
+                                                 const storage::DiskReader& root);
 
 /// A file that is missing or does not match the others.
 struct FileMismatch {

@@ -29,10 +29,11 @@ struct RecoveredLog {
 /// `options.cluster_name` must be one that the cluster has never had, and `options.directory` must
 /// be missing or empty.
 ///
-/// It blocks until the copy is durable, and never changes `old_directory`. After a crash or an
-/// error, call it again: a replica cannot start from an unfinished copy. It returns an error
-/// instead of overwriting a directory that a replica has used. Thread-safe.
-std::expected<RecoveredLog, std::string> recover_cluster(const std::string& old_directory,
-                                                         const ReplicaOptions& options);
+/// It blocks until the copy is durable, and never changes the survivor's files. After a crash or an
+/// error, call it again. It first marks the new directory, so that Replica::start() fails there
+/// until the copy is complete. If it cannot even write that marker, its error says so. It returns
+/// an error instead of overwriting a directory that a replica has used. Thread-safe.
+[[nodiscard]] std::expected<RecoveredLog, std::string> recover_cluster(
+    const std::string& old_directory, const ReplicaOptions& options);
 
 }  // namespace raft::net

@@ -27,7 +27,6 @@ std::expected<ReplicaIdentity, std::string> new_identity(const ReplicaOptions& o
   }
   const auto alone = to_configuration({*self});
   if (!alone) return std::unexpected(alone.error());
-  if (options.directory.empty()) return std::unexpected("directory must not be empty");
   // The default name may be that of a cluster before an earlier recovery.
   if (options.cluster_name.empty()) return std::unexpected("set cluster_name to a new name");
   return ReplicaIdentity{owner_of(options), *alone};
@@ -54,12 +53,17 @@ std::expected<Survivor, std::string> read_replica(const DirectoryView& directory
   return Survivor{*identity, *std::move(saved), std::move(state)};
 }
 
-// The usual remedy, to replace the member, needs a majority.
-std::string with_remedy_for_survivor(std::string error) {
-  const std::string usual = storage::remedy_of_damage();
-  if (!error.ends_with(usual)) return error;
-  error.resize(error.size() - usual.size());
-  return error + "Nothing was changed. Recover from another survivor, or from an intact copy.";
+// The usual remedy, to replace the member, needs a majority. And something has changed: the new
+// directory is marked by now.
+std::string with_recovery_remedy(std::string error) {
+  const auto replace = [&](std::string_view from, std::string_view to) {
+    if (const auto at = error.rfind(from); at != std::string::npos) {
+      error.replace(at, from.size(), to);
+    }
+  };
+  replace(storage::remedy_of_damage(), "Recover from another survivor, or from an intact copy.");
+  replace("Nothing was changed. ", "");
+  return error;
 }
 
 // A no-op replaces each configuration entry, so that all entries keep their indexes.
@@ -96,10 +100,43 @@ bool may_overwrite(const FileNames& root, const FileNames& log) {
 }
 
 // A replica raises its term before it changes anything else, so one that has run no longer matches.
-bool is_recovered(const Survivor& survivor, const DirectoryView& target) {
+std::expected<void, std::string> check_recovered(const Survivor& survivor,
+                                                 const DirectoryView& target) {
   const auto found = read_replica(target);
-  return found && found->identity == survivor.identity && found->saved == survivor.saved &&
-         found->snapshot_state == survivor.snapshot_state;
+  if (!found) return std::unexpected(found.error());
+  if (found->identity == survivor.identity && found->saved == survivor.saved &&
+      found->snapshot_state == survivor.snapshot_state) {
+    return {};
+  }
+  return std::unexpected(target.path +
+                         ": the directory is not empty: it belongs to a replica, and was not "
+                         "changed. If an earlier call with these options succeeded, start the "
+                         "replica; otherwise recover into another directory");
+}
+
+struct TargetFiles {
+  FileNames root;
+  FileNames log;
+
+  bool has(const char* name) const { return std::ranges::count(root, name) != 0; }
+};
+
+std::expected<TargetFiles, std::string> list_target(const DirectoryView& target) {
+  auto root = target.root->list();
+  if (!root) return std::unexpected(root.error().text);
+  auto log = target.log != nullptr ? target.log->list() : FileNames{};
+  if (!log) return std::unexpected(log.error().text);
+  TargetFiles files{*std::move(root), *std::move(log)};
+  if (files.has(replica_file) || may_overwrite(files.root, files.log)) return files;
+  return std::unexpected(target.path + ": the directory is not empty; recover into another one");
+}
+
+// The marker is empty, so that it needs no space on a full disk.
+DiskWorks mark_unfinished(const TargetFiles& files) {
+  DiskWorks works;
+  if (!files.has(recovering_file)) works.emplace_back(storage::Create{.file = recovering_file});
+  works.emplace_back(storage::SyncDirectory{});
+  return works;
 }
 
 void copy_snapshot(const Survivor& survivor, DiskWorks& out) {
@@ -149,7 +186,7 @@ std::expected<Survivor, std::string> read_survivor(const DirectoryView& source,
   const auto identity = new_identity(options);
   if (!identity) return std::unexpected("invalid options: " + identity.error());
   auto old = read_replica(source);
-  if (!old) return std::unexpected(with_remedy_for_survivor(old.error()));
+  if (!old) return std::unexpected(with_recovery_remedy(old.error()));
   const storage::LogOwner& owner = old->identity.owner;
   if (owner.member != options.id) {
     return std::unexpected(source.path + ": the directory belongs to replica " +
@@ -166,32 +203,31 @@ std::expected<Survivor, std::string> read_survivor(const DirectoryView& source,
                   std::move(old->snapshot_state)};
 }
 
+std::expected<DiskWorks, std::string> plan_marking(const DirectoryView& target) {
+  const auto files = list_target(target);
+  if (!files) return std::unexpected(files.error());
+  return files->has(replica_file) ? DiskWorks{} : mark_unfinished(*files);
+}
+
 std::expected<RecoveryPlan, std::string> plan_recovery(const Survivor& survivor,
                                                        const DirectoryView& target,
                                                        const storage::LogSettings& settings) {
-  const auto names = target.root->list();
-  if (!names) return std::unexpected(names.error().text);
-  const auto log_names = target.log != nullptr ? target.log->list() : FileNames{};
-  if (!log_names) return std::unexpected(log_names.error().text);
-  if (!may_overwrite(*names, *log_names)) {
+  const auto files = list_target(target);
+  if (!files) return std::unexpected(files.error());
+  if (files->has(replica_file)) {
+    const auto recovered = check_recovered(survivor, target);
+    if (!recovered) return std::unexpected(recovered.error());
     // An earlier call may have been killed just before its last sync.
-    if (is_recovered(survivor, target)) return RecoveryPlan{.commit = {storage::SyncDirectory{}}};
-    return std::unexpected(target.path +
-                           ": the directory is not empty, and nothing was changed; if it has been "
-                           "recovered before, just start the replica, or else choose another");
+    return RecoveryPlan{.commit = {storage::SyncDirectory{}}};
   }
 
-  RecoveryPlan plan;
-  if (std::ranges::count(*names, recovering_file) == 0) {
-    plan.begin.emplace_back(storage::Create{.file = recovering_file, .size = 1});
-  }
-  plan.begin.emplace_back(storage::SyncDirectory{});
-  for (const std::string& name : *log_names) plan.copy.emplace_back(storage::Remove{name});
+  RecoveryPlan plan{.begin = mark_unfinished(*files)};
+  for (const std::string& name : files->log) plan.copy.emplace_back(storage::Remove{name});
   copy_snapshot(survivor, plan.copy);
   copy_log(survivor.saved, settings, plan.copy);
   // One rename both removes the mark and lets the replica start.
   plan.commit =
-      storage::replace_whole_file(recovering_file, encode_identity(survivor.identity), *names);
+      storage::replace_whole_file(recovering_file, encode_identity(survivor.identity), files->root);
   plan.commit.emplace_back(storage::Rename{.file = recovering_file, .to = replica_file});
   plan.commit.emplace_back(storage::SyncDirectory{});
   return plan;

@@ -29,6 +29,11 @@ struct Survivor {
 std::expected<Survivor, std::string> read_survivor(const DirectoryView& source,
                                                    const ReplicaOptions& options);
 
+/// The operations after which no new replica can start in `target`. They don't depend on the
+/// survivor, so they can precede reading it. Fails if `target` holds unrelated files.
+std::expected<std::vector<storage::DiskWork>, std::string> plan_marking(
+    const DirectoryView& target);
+
 /// Disk operations, to be performed in this order until one fails.
 struct RecoveryPlan {
   std::vector<storage::DiskWork> begin = {};   ///< in the directory: marks it as unfinished

@@ -1,7 +1,9 @@
 #include "net/replica_directory.h"
 
 #include <cstdint>
+#include <filesystem>
 #include <random>
+#include <system_error>
 #include <utility>
 
 #include "net/log_inventory.h"
@@ -23,9 +25,20 @@ std::expected<void, std::string> check_owner(const DirectoryView& directory,
                          std::to_string(stored.member) + "; give each replica its own directory");
 }
 
+std::expected<void, std::string> check_no_recovery_began(const std::string& path) {
+  const std::string marker = outer_recovery_marker(path);
+  std::error_code error;
+  if (std::filesystem::exists(marker, error)) {
+    return std::unexpected(describe_unfinished_recovery(path, marker));
+  }
+  if (!error || error == std::errc::filename_too_long) return {};
+  return std::unexpected("cannot check for the file " + marker + ": " + error.message());
+}
+
 // The file `replica` is written last, so it proves that a log has existed.
 std::expected<void, std::string> create_files(const std::string& path, storage::FileDisk& root,
                                               const ReplicaIdentity& identity) {
+  if (auto checked = check_no_recovery_began(path); !checked) return checked;
   auto log = storage::FileDisk::open(path + "/" + replica_log_folder);
   if (!log) return std::unexpected(log.error().text);
   if (auto created = sync_log_directory({}, identity.owner, *log); !created) return created;

@@ -35,14 +35,13 @@ std::expected<void, std::string> check_unused(const DirectoryView& directory) {
   const auto names = directory.root->list();
   if (!names) return std::unexpected(names.error().text);
   if (std::ranges::count(*names, recovering_file) != 0) {
-    return std::unexpected(directory.path +
-                           ": recover_cluster() did not finish writing this directory; call it "
-                           "again with the survivor's old directory");
+    return std::unexpected(describe_unfinished_recovery(directory.path, "the directory"));
   }
+  if (auto checked = check_not_a_log(directory.path, *directory.root); !checked) return checked;
   const auto log = inspect_log(directory.path, directory.log, replica_log_folder);
   if (!log) return std::unexpected(log.error());
   const bool has_inventory = std::ranges::count(*names, inventory_file) != 0;
-  if (!has_inventory && !log->has_segments && log->synced().segment == 0) return {};
+  if (!has_inventory && !log->was_written() && !log->has_snapshot) return {};
   return std::unexpected(directory.path +
                          ": the directory has been used, but has no file 'replica'; restore that "
                          "file, or start a new replica in an empty directory");
@@ -52,6 +51,17 @@ std::expected<void, std::string> check_unused(const DirectoryView& directory) {
 
 storage::LogOwner owner_of(const ReplicaOptions& options) {
   return {.cluster = crc32c(options.cluster_name), .member = options.id};
+}
+
+std::string outer_recovery_marker(const std::string& path) {
+  return path.substr(0, path.find_last_not_of('/') + 1) + "." + recovering_file;
+}
+
+std::string describe_unfinished_recovery(const std::string& path, const std::string& marker) {
+  return path +
+         ": recover_cluster() did not finish writing this directory; call it again with the "
+         "survivor's old directory. To start a new, empty replica here instead, delete " +
+         marker;
 }
 
 std::string encode_identity(const ReplicaIdentity& identity) {

@@ -49,15 +49,22 @@ std::expected<Descriptor, DiskError> open_directory(const std::string& directory
   return std::unexpected(system_error("open the directory", directory, errno));
 }
 
-// Makes the directory, and its name durable.
+// The parent of a directory that already exists may be private, or on a read-only file system.
+bool is_never_syncable(int error) {
+  return error == EACCES || error == EPERM || error == EROFS || error == EINVAL || error == ENOTSUP;
+}
+
+// Makes the directory, and its name durable. An earlier process may have made it and then failed.
 std::expected<void, DiskError> make_directory(const std::string& directory) {
-  if (::mkdir(directory.c_str(), 0700) != 0) {
-    if (errno == EEXIST) return {};
+  const bool created = ::mkdir(directory.c_str(), 0700) == 0;
+  if (!created && errno != EEXIST) {
     return std::unexpected(system_error("create the directory", directory, errno));
   }
-  const auto parent = open_directory(directory + "/..");
-  if (!parent) return std::unexpected(parent.error());
-  if (sync_directory_entries(parent->number())) return {};
+  const std::string above = directory + "/..";
+  const Descriptor parent(::open(above.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  if (parent.open() && sync_directory_entries(parent.number())) return {};
+  // The caller reports a path that is not a directory when it opens it.
+  if (!created && (is_never_syncable(errno) || errno == ENOTDIR || errno == ENOENT)) return {};
   return std::unexpected(system_error("sync the parent directory of", directory, errno));
 }
 
@@ -126,7 +133,7 @@ FileDisk::Done FileDisk::perform(const Create& work) {
   Descriptor file(::openat(opened_.number(), work.file.c_str(), exclusive, 0600));
   if (!file.open()) return failed("create", work.file);
   // Says at once if the disk is full.
-  if (!allocate_file_space(file.number(), work.size)) {
+  if (work.size > 0 && !allocate_file_space(file.number(), work.size)) {
     const auto no_room = failed("allocate space for", work.file);
     ::unlinkat(opened_.number(), work.file.c_str(), 0);
     return no_room;
@@ -227,7 +234,11 @@ std::expected<std::vector<std::string>, DiskError> FileDisk::list() const {
   const std::unique_ptr<DIR, decltype(close)> stream(::opendir(directory_.c_str()), close);
   if (!stream) return failed("list", ".");
   std::vector<std::string> names;
-  while (const dirent* entry = ::readdir(stream.get())) {
+  while (true) {
+    errno = 0;  // readdir() returns null both at the end and after an error
+    const dirent* const entry = ::readdir(stream.get());
+    if (entry == nullptr && errno != 0) return failed("list", ".");
+    if (entry == nullptr) break;
     const std::string_view name = entry->d_name;
     if (!name.starts_with('.') && name != "lost+found") names.emplace_back(name);
   }

@@ -21,9 +21,9 @@ std::string remedy_of_damage() {
          "directory, or restore an intact copy of this directory made after the member last ran.";
 }
 
+// A read can fail after its caller has written files, so this does not say that nothing changed.
 Unrecoverable unreadable(const DiskError& error) {
-  return {.wrong = error.text,
-          .remedy = "Nothing was changed. Fix the disk or the file permissions, and restart."};
+  return {.wrong = error.text, .remedy = "Fix the disk or the file permissions, and try again."};
 }
 
 Unrecoverable foreign(const std::string& file, const LogOwner& theirs, const LogOwner& mine) {

@@ -4,9 +4,12 @@
 //     key-list recover DIRECTORY CLUSTER_NAME ID ID=HOST:PORT OLD_DIRECTORY
 //
 // A running replica prints one line for each input line: "put KEY", "count", "keys", "leader",
-// "members", "add ID HOST:PORT" or "remove ID".
+// "members", "add ID HOST:PORT" or "remove ID". With KEY_LIST_QUICK set, an election starts after
+// a few milliseconds, which suits a replica that is alone.
 
+#include <chrono>
 #include <cstddef>
+#include <cstdlib>
 #include <expected>
 #include <iostream>
 #include <sstream>
@@ -86,6 +89,10 @@ int main(int argc, char** argv) {
                                     .join = arguments[0] == "join",
                                     .cluster_name = arguments[2],
                                     .entries_per_snapshot = 100};
+  if (std::getenv("KEY_LIST_QUICK") != nullptr) {
+    options.heartbeat_interval = std::chrono::milliseconds(1);
+    options.election_timeout = std::chrono::milliseconds(3);
+  }
   const bool recovering = arguments[0] == "recover";
   for (std::size_t i = 4; i < (recovering ? 5 : arguments.size()); ++i) {
     options.members[std::stoul(arguments[i])] = arguments[i].substr(arguments[i].find('=') + 1);

@@ -185,7 +185,7 @@ TEST_F(Recovery, can_be_repeated_until_the_replica_has_run) {
   EXPECT_EQ(start(survivor).read(""), "abcdef");
 }
 
-TEST_F(Recovery, rejects_bad_arguments_and_changes_nothing) {
+TEST_F(Recovery, rejects_bad_arguments_and_only_leaves_markers) {
   create_source();
   fs::create_directory_symlink(source, directory / "link");
   fs::create_directories(directory / "notes/log");
@@ -210,7 +210,7 @@ TEST_F(Recovery, rejects_bad_arguments_and_changes_nothing) {
     EXPECT_THAT(error_with([&](auto& o) { o.directory = directory / inside; }),
                 HasSubstr("a new one outside"));
   }
-  for (const char* const used : {"notes", "notes/log", ""}) {
+  for (const char* const used : {"notes", "notes/log", "."}) {
     EXPECT_THAT(error_with([&](auto& o) { o.directory = directory / used; }),
                 HasSubstr("not empty"));
   }
@@ -218,7 +218,43 @@ TEST_F(Recovery, rejects_bad_arguments_and_changes_nothing) {
               HasSubstr("cannot open"));
   EXPECT_THAT(outcome(recover_cluster(directory / "notes/log", options("new", 1))),
               HasSubstr("no replica has run here"));
-  EXPECT_TRUE(contents(directory / "") == before);
+  auto after = contents(directory / "");
+  std::erase_if(after, [](const auto& file) {
+    return file.first.contains("recovering") || file.first.ends_with("/new1") ||
+           file.first.ends_with("/new2");
+  });
+  EXPECT_TRUE(after == before);
+  EXPECT_EQ(error_of(options("new", 1)), "done");
+}
+
+TEST_F(Recovery, that_was_rejected_prevents_a_first_start) {
+  create_source();
+  fs::create_directories(directory / "notes/old");
+  for (const char* const target : {"new", "new2/", "notes", "old1/new"}) {
+    ReplicaOptions survivor = options("new", 1);
+    survivor.directory = directory / target;
+    EXPECT_FALSE(recover_cluster(source + (survivor.directory.contains("old1") ? "" : "-typo"),
+                                 survivor));
+    EXPECT_THAT(outcome(Replica::start(survivor, machines[1])), HasSubstr("call it again"))
+        << target;
+  }
+}
+
+TEST_F(Recovery, that_is_abandoned_names_the_marker_to_delete) {
+  const ReplicaOptions survivor = options("new", 1);
+  fs::create_directories(survivor.directory + "/notes");
+  EXPECT_THAT(error_of(survivor), HasSubstr("not empty"));
+  const std::string marker = survivor.directory + ".recovering";
+  EXPECT_THAT(outcome(Replica::start(survivor, machines[1])), HasSubstr("delete " + marker));
+  fs::remove(marker);
+  EXPECT_EQ(start(survivor).read(""), "");
+}
+
+TEST_F(Recovery, that_cannot_write_a_marker_warns_against_a_start) {
+  create_source();
+  ReplicaOptions survivor = options("new", 1);
+  survivor.directory = directory / "unmounted/new";
+  EXPECT_THAT(error_of(survivor), HasSubstr("Do not start a replica"));
 }
 
 TEST_F(Recovery, rejects_a_running_empty_or_corrupt_survivor) {
@@ -235,7 +271,8 @@ TEST_F(Recovery, rejects_a_running_empty_or_corrupt_survivor) {
                                                  HasSubstr("from another survivor")));
   fs::remove_all(source + "/log");
   EXPECT_THAT(error_of(survivor), HasSubstr("this directory is missing"));
-  EXPECT_FALSE(fs::exists(survivor.directory));
+  EXPECT_THAT(error_of(survivor), testing::Not(HasSubstr("Nothing was changed")));
+  EXPECT_THAT(outcome(Replica::start(survivor, machines[1])), HasSubstr("call it again"));
 }
 
 }  // namespace
