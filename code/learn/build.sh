@@ -82,8 +82,9 @@ build_quietly() { # like build_targets, but prints nothing if the targets are up
 # data and keys of a program that was started in a folder such as build/bin.
 find_readers_data() {
   [[ -d build ]] || return 0
-  find -H build -maxdepth 3 -path 'build/cluster*' -prune -print \
-    -o -type f \( -name manifest -o -name ca.key \) -exec dirname {} \; | sort -u
+  find -H build -maxdepth 4 -path 'build/cluster*' -prune -print \
+    -o \( -path '*/log/manifest' -o -name ca.key \) -print |
+    sed -E 's,/(log/manifest|ca[.]key)$,,' | sort -u
 }
 
 delete_except() { # delete_except PATH KEPT_PATH...

@@ -259,9 +259,10 @@ class SmallHouse(unittest.TestCase):
         self.assertEqual(list((self.root / "build").iterdir()), [])
 
     def test_clean_keeps_data_and_keys_and_deletes_the_rest(self):
-        kept = ["cluster/a.raft/manifest", "cluster/root.password", "cluster/trace/a.jsonl",
-                "cluster-5/certs/member.key", "bin/default.raft/1.wal", "bin/default.raft/manifest",
-                "counter/my counter/manifest", "bin/certs/ca.key", "bin/certs/root.key"]
+        kept = ["cluster/a.raft/log/manifest", "cluster/root.password", "cluster/trace/a.jsonl",
+                "cluster-5/certs/member.key", "bin/default.raft/identity", "bin/certs/ca.key",
+                "bin/default.raft/log/manifest", "bin/certs/root.key", "counter/my [1]/replica",
+                "counter/my [1]/log/manifest"]
         build = self.root / "build"
         for mounted in (1, 0):
             self.script(self.root / "tools/mountpoint", f"exit {mounted}")

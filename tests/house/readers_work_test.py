@@ -68,12 +68,12 @@ class Ignored(Checkout):
             Raft.class target/release/info.json __pycache__/raft.pyc node_modules/a/index.js
             .venv/lib/a.py CMakeCache.txt certs/ca.key certs/notes.txt fake/certs/S1.crt old/S1.key
             key.pem root.password server1.data service2.data.new server1.data.lock s3.log run.html
-            run.svg trace/a.jsonl default.raft/notes.txt data/manifest data/01.wal
-            data/01.snapshot""".split()
+            run.svg trace/a.jsonl default.raft/notes.txt data/identity data/log/manifest
+            data/log/01.wal data/log/01.snapshot""".split()
         names = [f"my/{folder}{name}" for folder in ("", "database/", "own-raft/")
                  for name in generated]
         names += ["my/database/server.old", f"my/{SPLIT_VOTE}/.failed", "my/trouble.raft",
-                  "my/own-raft/failed/01-one-election.raft", "service1.data", "counter-1/manifest"]
+                  "my/own-raft/failed/01-one-election.raft", "service1.data", "counter-1/replica"]
         self.assertEqual(self.added_of(names), set())
 
     def test_git_takes_nothing_that_a_teacher_creates(self):
