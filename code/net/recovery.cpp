@@ -12,10 +12,10 @@
 #include <utility>
 
 #include "net/log_inventory.h"
+#include "net/marker_file.h"
 #include "net/recovery_plan.h"
 #include "net/replica_directory.h"
 #include "net/small_file.h"
-#include "storage/file_disk_system.h"
 
 namespace raft::net {
 namespace {
@@ -84,32 +84,19 @@ std::expected<storage::FileDisk, std::string> claim_directory(const std::string&
   return *std::move(root);
 }
 
-bool create_empty_file(const std::string& path) {
-  const storage::Descriptor file(
-      ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
-  return file.open() || errno == EEXIST;
-}
-
-bool sync_name(const std::string& file) {
-  const fs::path parent = fs::path(file).remove_filename() / ".";
-  const storage::Descriptor opened(::open(parent.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  return opened.open() && storage::sync_directory_entries(opened.number());
-}
-
 // The outer marker takes one system call, so it covers every failure of claim_directory(). It is
 // optional, because the parent of a mount point is often read-only.
 std::expected<storage::FileDisk, std::string> claim_under_marker(const std::string& path,
                                                                  const std::string& old_directory) {
-  const std::string marker = outer_recovery_marker(path);
-  const bool marked = create_empty_file(marker);
+  const std::string marker = marker_beside(path, recovering_file);
+  const bool marked = create_marker(marker);
   auto root = claim_directory(path, old_directory);
-  std::error_code unknown;  // keeps the marker
-  const bool has_replica = fs::exists(path + "/" + replica_file, unknown);
+  const bool has_replica = file_exists(path + "/" + replica_file).value_or(false);
   // An extra file among the survivor's segments would make its log unusable.
   const std::string old_log = old_directory + "/" + replica_log_folder;
   const bool keeps_marker = !root && !has_replica && !is_within(path, old_log).value_or(false);
   if (marked && !keeps_marker) ::unlink(marker.c_str());
-  if (root || has_replica || (marked && keeps_marker && sync_name(marker))) return root;
+  if (root || has_replica || (marked && keeps_marker && sync_marker(marker))) return root;
   return std::unexpected(root.error() + "\nDo not start a replica in " + path +
                          " until recover_cluster() has succeeded: it would be empty.");
 }

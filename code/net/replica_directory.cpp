@@ -1,12 +1,11 @@
 #include "net/replica_directory.h"
 
 #include <cstdint>
-#include <filesystem>
 #include <random>
-#include <system_error>
 #include <utility>
 
 #include "net/log_inventory.h"
+#include "net/marker_file.h"
 #include "net/replica_files.h"
 #include "net/small_file.h"
 
@@ -26,13 +25,11 @@ std::expected<void, std::string> check_owner(const DirectoryView& directory,
 }
 
 std::expected<void, std::string> check_no_recovery_began(const std::string& path) {
-  const std::string marker = outer_recovery_marker(path);
-  std::error_code error;
-  if (std::filesystem::exists(marker, error)) {
-    return std::unexpected(describe_unfinished_recovery(path, marker));
-  }
-  if (!error || error == std::errc::filename_too_long) return {};
-  return std::unexpected("cannot check for the file " + marker + ": " + error.message());
+  const std::string marker = marker_beside(path, recovering_file);
+  const auto marked = file_exists(marker);
+  if (!marked) return std::unexpected(marked.error());
+  if (*marked) return std::unexpected(describe_unfinished_recovery(path, marker));
+  return {};
 }
 
 // The file `replica` is written last, so it proves that a log has existed.

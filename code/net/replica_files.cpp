@@ -53,10 +53,6 @@ storage::LogOwner owner_of(const ReplicaOptions& options) {
   return {.cluster = crc32c(options.cluster_name), .member = options.id};
 }
 
-std::string outer_recovery_marker(const std::string& path) {
-  return path.substr(0, path.find_last_not_of('/') + 1) + "." + recovering_file;
-}
-
 std::string describe_unfinished_recovery(const std::string& path, const std::string& marker) {
   return path +
          ": recover_cluster() did not finish writing this directory; call it again with the "

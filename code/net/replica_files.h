@@ -45,10 +45,6 @@ struct DirectoryView {
 /// The owner of a replica's files. Its cluster, the name's checksum, is also in each message.
 storage::LogOwner owner_of(const ReplicaOptions& options);
 
-/// The path of an empty file beside the directory at `path`. It prevents a first start until
-/// recover_cluster() has created the directory and `recovering_file`, which takes several calls.
-std::string outer_recovery_marker(const std::string& path);
-
 /// The error for a start in a directory whose recovery failed.
 /// @param marker  what the user must delete to abandon the recovery
 std::string describe_unfinished_recovery(const std::string& path, const std::string& marker);
