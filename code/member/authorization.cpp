@@ -30,6 +30,11 @@ std::expected<security::Caller, store::Error> authenticate(const Credentials& cr
   return *std::move(current);
 }
 
+bool is_anonymous_remote_client(const ClientConnection& connection, const security::Users& users) {
+  if (!connection.remote || connection.has_certificate || connection.insecure) return false;
+  return !users.enabled();
+}
+
 std::optional<store::Error> check_privilege(const security::Caller& caller,
                                             const InspectRequest& request,
                                             const security::GuardedStore& state) {

@@ -21,6 +21,10 @@ std::expected<security::Caller, store::Error> authenticate(const Credentials& cr
                                                            const security::Users& users,
                                                            std::int64_t unix_seconds);
 
+/// Whether the client is on another host, and has no way to prove who it is: it has no certificate,
+/// and tokens are not checked while authentication is off. Such a client gets no service.
+bool is_anonymous_remote_client(const ClientConnection& connection, const security::Users& users);
+
 /// The error to return to a caller who lacks the privilege, or nothing.
 std::optional<store::Error> check_privilege(const security::Caller& caller,
                                             const InspectRequest& request,

@@ -14,6 +14,7 @@
 
 #include "core/move_only_function.h"
 #include "core/vocabulary.h"
+#include "member/client_connection.h"
 #include "member/member_change.h"
 #include "security/guarded_store.h"
 #include "security/requests.h"
@@ -53,6 +54,7 @@ struct RequestContext {
   std::optional<std::chrono::milliseconds> timeout = {};
   /// Propose only while this member leads in this term, and otherwise fail with `not_leader`.
   std::optional<Term> leader_term = {};
+  ClientConnection connection = {};
 };
 
 /// Changes keys, leases or alarms. The result is a store::Response.

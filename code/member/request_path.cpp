@@ -107,13 +107,17 @@ RequestId RequestPath::submit(Request request, RequestContext context, Callback 
 // A request comes back here after each wait, and is authenticated against the state of that time.
 void RequestPath::advance(PendingRequest& request) {
   const Credentials& credentials = request.context.credentials;
+  const bool shut_out = is_anonymous_remote_client(request.context.connection, core_.users()) &&
+                        needs_user(request.request);
   // An anonymous client may not tie up memory while it waits for an election. During a replay,
   // authentication may only seem to be enabled.
-  if (std::holds_alternative<Anonymous>(credentials) && core_.users().enabled() &&
-      !core_.raft.leader() && !is_replaying() && needs_user(request.request)) {
-    return to_.pending.fail(request, Error::user_empty);
+  if (std::holds_alternative<Anonymous>(credentials) && !core_.raft.leader() && !is_replaying() &&
+      needs_user(request.request)) {
+    if (core_.users().enabled()) return to_.pending.fail(request, Error::user_empty);
+    if (shut_out) return to_.pending.fail(request, Error::anonymous_remote_client);
   }
   if (!request.caught_up && must_catch_up(request)) return catch_up(request);
+  if (shut_out) return fail(request, Error::anonymous_remote_client);
   auto caller = authenticate(credentials, core_.users(), core_.now.unix_seconds);
   if (!caller) return fail(request, caller.error());
   request.caller = *std::move(caller);
@@ -181,7 +185,8 @@ void RequestPath::catch_up(PendingRequest& request) {
 }
 
 // Some errors may only mean that this member is behind: another member has just issued the token,
-// added the user or changed a role. The request had no effect, so it can be tried again.
+// added the user, changed a role or enabled authentication. The request had no effect, so it can be
+// tried again.
 void RequestPath::fail(PendingRequest& request, Error error) {
   const bool may_retry =
       error == Error::auth_old_revision && ++request.auth_retries <= max_auth_retries;
@@ -190,8 +195,8 @@ void RequestPath::fail(PendingRequest& request, Error error) {
   const auto* const certificate = std::get_if<CommonName>(&request.context.credentials);
   const bool unknown_user = error == Error::permission_denied && certificate != nullptr &&
                             !core_.users().users().contains(certificate->name);
-  const bool unknown =
-      unknown_user || error == Error::invalid_auth_token || error == Error::user_empty;
+  const bool unknown = unknown_user || error == Error::invalid_auth_token ||
+                       error == Error::user_empty || error == Error::anonymous_remote_client;
   if (unknown && !request.caught_up) return catch_up(request);
   to_.pending.fail(request, error);
 }
@@ -408,8 +413,7 @@ void RequestPath::serve(PendingRequest& request, const MoveLeaderRequest& move) 
 
 void RequestPath::serve(PendingRequest& request, CreateWatchRequest& create) {
   if (denied(request, {Privilege::any_user})) return;
-  to_.watches.create(create.stream, std::move(create.watch), request.caller,
-                     request.context.credentials);
+  to_.watches.create(create.stream, std::move(create.watch), request.caller, request.context);
   to_.pending.complete(request, {});
 }
 

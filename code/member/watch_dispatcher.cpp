@@ -32,12 +32,13 @@ store::StreamId WatchDispatcher::open(WatchSink sink) {
 }
 
 void WatchDispatcher::create(store::StreamId id, store::WatchCreate watch,
-                             const security::Caller& caller, const Credentials& credentials) {
+                             const security::Caller& caller, const RequestContext& context) {
   const auto stream = streams_.find(id);
   if (stream == streams_.end()) return;
   stream->second.caller = caller;
-  stream->second.credentials = credentials;
-  if (const auto reason = denial(caller, watch)) {
+  stream->second.credentials = context.credentials;
+  stream->second.connection = context.connection;
+  if (const auto reason = denial(stream->second, watch)) {
     watches_.refuse(id, *reason, core_.store());
   } else {
     watches_.create(id, std::move(watch), core_.store());
@@ -119,11 +120,14 @@ void WatchDispatcher::tick(bool leader_lost) {
 }
 
 // In a watch, an empty key means the first key.
-std::optional<std::string> WatchDispatcher::denial(const security::Caller& caller,
+std::optional<std::string> WatchDispatcher::denial(const Stream& stream,
                                                    const store::WatchCreate& watch) const {
+  if (is_anonymous_remote_client(stream.connection, core_.users())) {
+    return cancel_reason(store::Error::anonymous_remote_client);
+  }
   const std::string first = watch.key.empty() ? std::string(1, '\0') : watch.key;
   const auto error =
-      core_.users().objection_to(caller, security::Access::read, {first, watch.range_end});
+      core_.users().objection_to(stream.caller, security::Access::read, {first, watch.range_end});
   return error ? std::optional(cancel_reason(*error)) : std::nullopt;
 }
 
@@ -152,12 +156,12 @@ void WatchDispatcher::recheck_permissions() {
   if (std::exchange(checked_revision_, users.revision()) == users.revision()) return;
   for (auto& [id, stream] : streams_) refresh_caller(stream);
   wake(watches_.end_where([&](store::StreamId id, const store::WatchCreate& watch) {
-    const security::Caller& caller = streams_.at(id).caller;
-    auto error = users.objection_to(caller);
+    const Stream& stream = streams_.at(id);
+    auto error = users.objection_to(stream.caller);
     if (error == store::Error::auth_old_revision) error = store::Error::invalid_auth_token;
     // rule: new-login-ends-stream
     if (error && error != store::Error::permission_denied) require_login(id, *error);
-    return denial(caller, watch);
+    return denial(stream, watch);
   }));
 }
 

@@ -25,9 +25,9 @@ class WatchDispatcher {
 
   store::StreamId open(WatchSink sink);
   /// Creates the watch, or tells the stream that the caller may not read its keys.
-  /// @param credentials  those that `caller` came from
+  /// @param context  has the credentials that `caller` came from
   void create(store::StreamId id, store::WatchCreate watch, const security::Caller& caller,
-              const Credentials& credentials);
+              const RequestContext& context);
   /// Tells the stream that a watch could not be created. It may call the sink.
   void reject(store::StreamId id, store::Error error);
   void cancel(store::StreamId id, store::WatchId watch);
@@ -54,6 +54,7 @@ class WatchDispatcher {
     std::shared_ptr<WatchSink> sink = {};  // shared, because a sink may close its own stream
     security::Caller caller = {};
     Credentials credentials = {};
+    ClientConnection connection = {};
     bool queued = false;  // in ready_
     bool busy = false;    // its last responses are not acknowledged
     bool told_leader_lost = false;
@@ -63,8 +64,7 @@ class WatchDispatcher {
 
   void wake(store::StreamId id);
   void wake(const std::vector<store::StreamId>& ids);
-  std::optional<std::string> denial(const security::Caller& caller,
-                                    const store::WatchCreate& watch) const;
+  std::optional<std::string> denial(const Stream& stream, const store::WatchCreate& watch) const;
   void refresh_caller(Stream& stream) const;
   void require_login(store::StreamId id, store::Error error);
   void recheck_permissions();

@@ -123,6 +123,11 @@ ErrorText describe(Error error) {
               "etcdserver: response is too large; set a limit or read a smaller range"};
     case Error::canceled:
       return {StatusCode::canceled, "etcdserver: request canceled"};
+    case Error::anonymous_remote_client:
+      return {StatusCode::permission_denied,
+              "raftd serves anonymous clients only on loopback. On a member's host, run 'raftd "
+              "enable-auth', and then log in. Or start raftd with --trusted-ca-file to require "
+              "client certificates, or with --insecure to let every host read and write"};
   }
   ensure(false, "an error of the list");
   return {};

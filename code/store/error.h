@@ -83,8 +83,9 @@ enum class Error : std::uint8_t {
   unhealthy,
   response_too_large,
   canceled,
+  anonymous_remote_client,
 };
-constexpr Error last_of(Error) { return Error::canceled; }
+constexpr Error last_of(Error) { return Error::anonymous_remote_client; }
 
 /// As a client is told.
 struct ErrorText {

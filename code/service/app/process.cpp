@@ -23,7 +23,8 @@ namespace raft::service {
 
 class Process::Ports {
  public:
-  Ports(Runtime& runtime, const Options& options) : backend_(runtime, options.certificate_users) {
+  Ports(Runtime& runtime, const Options& options)
+      : backend_(runtime, options.certificate_users, options.insecure) {
     services_.push_back(make_kv_service(backend_, options.member.max_txn_ops));
     for (const auto make : {make_watch_service, make_lease_service, make_cluster_service,
                             make_maintenance_service, make_lock_service, make_election_service}) {
@@ -46,9 +47,9 @@ class Process::Ports {
     if (!for_clients) return std::unexpected(for_clients.error());
     client_server_ = *std::move(for_clients);
     const HttpLimits limits = http_limits_for_requests_of(options.member.most_bytes_per_request);
-    auto over_http =
-        HttpInterface::open(with_ipv6_wildcards(options.http_addresses), options.http_tls,
-                            client_server_->channel(), backend_.runtime(), limits);
+    auto over_http = HttpInterface::open(with_ipv6_wildcards(options.http_addresses),
+                                         options.http_tls, client_server_->channel(),
+                                         backend_.runtime(), limits, options.insecure);
     if (!over_http) return std::unexpected(over_http.error());
     over_http_ = *std::move(over_http);
     auto done =

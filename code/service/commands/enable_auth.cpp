@@ -27,6 +27,7 @@
 #include "service/commands/endpoint.h"
 #include "service/datadir/directories.h"
 #include "storage/file_disk.h"
+#include "store/error.h"
 
 namespace raft::service {
 namespace {
@@ -134,6 +135,11 @@ std::expected<void, std::string> enable_auth(const Endpoint& endpoint, const std
                  *password, file);
       return {};
     }
+  }
+  if (status.error_message() == store::describe(store::Error::anonymous_remote_client).text) {
+    return std::unexpected(
+        "cannot enable authentication: raftd serves anonymous clients only on loopback.\nRun this "
+        "on a member's host, with an --endpoint on 127.0.0.1 that its --listen-client-urls cover.");
   }
   return std::unexpected(fmt::format(
       "cannot enable authentication: {}\nCheck --endpoint and that a majority of the members is "

@@ -55,6 +55,7 @@ class HttpConnections::Connection final : public HttpAnswer,
         over_limit_(over_limit) {
     const tcp::endpoint caller = caller_at(stream_.socket().native_handle());
     client_ = fmt::format("{}:{}", caller.address().to_string(), caller.port());
+    remote_ = !caller.address().is_loopback();
     all_.open_.insert(this);
   }
   ~Connection() override {
@@ -244,6 +245,7 @@ class HttpConnections::Connection final : public HttpAnswer,
     const Parser::value_type& message = parser_->get();
     exchange_.request = request_of(message);
     exchange_.request.client = client_;
+    exchange_.request.connection = {remote_, stream_.has_certificate()};
     exchange_.response.http_1_0 = message.version() == 10;
     exchange_.head_only = message.method() == http::verb::head;
     exchange_.response.keep_alive = message.keep_alive() && !over_limit_;
@@ -407,6 +409,7 @@ class HttpConnections::Connection final : public HttpAnswer,
   HttpStream stream_;
   asio::steady_timer timer_;
   std::string client_;
+  bool remote_ = true;
   bool over_limit_;
   State state_ = State::receiving;
   std::uint64_t requests_ = 0;

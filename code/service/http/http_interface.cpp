@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "member/authorization.h"
 #include "service/http/health.h"
 #include "service/http/live_page.h"
 #include "service/http/openapi.h"
@@ -57,8 +58,9 @@ auto at_path(const auto& table, std::string_view path) {
 
 std::expected<std::unique_ptr<HttpInterface>, std::string> HttpInterface::open(
     const std::vector<std::string>& addresses, const TlsFiles& tls,
-    std::shared_ptr<grpc::Channel> channel, Runtime& runtime, const HttpLimits& limits) {
-  std::unique_ptr<HttpInterface> self(new HttpInterface(std::move(channel), runtime));
+    std::shared_ptr<grpc::Channel> channel, Runtime& runtime, const HttpLimits& limits,
+    bool insecure) {
+  std::unique_ptr<HttpInterface> self(new HttpInterface(std::move(channel), runtime, insecure));
   auto listener = HttpListener::start(
       addresses, tls,
       [it = self.get()](const HttpRequest& request, const Answer& answer) {
@@ -126,13 +128,20 @@ bool HttpInterface::serve_monitoring(const HttpRequest& request, const Answer& a
   return true;
 }
 
+member::RequestContext HttpInterface::context_of(const HttpRequest& request) {
+  member::RequestContext context{runtime_.tokens().credentials_for(request.authorization)};
+  context.connection = request.connection;
+  context.connection.insecure = insecure_;
+  return context;
+}
+
 void HttpInterface::answer(const HttpRequest& request, const Answer& answer) {
   if (serve_monitoring(request, answer)) return;
   const std::string_view target = request.target;
   const std::size_t end = std::min(target.find('?'), target.size());
   const std::string_view path = target.substr(0, end);
   if (path == "/trace") {
-    if (request.reads_page()) return tell_run(runtime_, request, answer);
+    if (request.reads_page()) return tell_run(runtime_, request, context_of(request), answer);
     if (request.method == "OPTIONS") return tell_whether_to_ask(runtime_, request, answer);
     return reject_method(*answer, "GET, HEAD, OPTIONS");
   }
@@ -153,7 +162,17 @@ void HttpInterface::answer(const HttpRequest& request, const Answer& answer) {
       page->show(runtime_, query, answer);
     };
     return runtime_.submit(member::InspectRequest{member::Privilege::read_all_keys},
-                           {runtime_.tokens().credentials_for(request.authorization)}, show);
+                           context_of(request), show);
+  }
+  // The page needs no login, because it asks for one. A browser that cannot log in gets the reason.
+  if (path == "/") {
+    return runtime_.post([=, this, from = context_of(request).connection](member::Member& local) {
+      if (!member::is_anonymous_remote_client(from, local.state().users())) {
+        return page->show(runtime_, "", answer);
+      }
+      const grpc::Status refusal = status_of(store::Error::anonymous_remote_client);
+      answer->give(403, "text/plain", refusal.error_message() + "\n");
+    });
   }
   if (page != pages.end()) return page->show(runtime_, target.substr(end), answer);
   gateway_.call(*description_of(*call), request, answer);

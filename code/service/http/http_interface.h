@@ -18,10 +18,12 @@ class HttpInterface {
  public:
   /// @param channel  to where the calls of clients are answered
   /// @param runtime  outlives this
+  /// @param insecure  see member::ClientConnection
   /// @return or why it cannot listen, and what to do about it
   static std::expected<std::unique_ptr<HttpInterface>, std::string> open(
       const std::vector<std::string>& addresses, const TlsFiles& tls,
-      std::shared_ptr<grpc::Channel> channel, Runtime& runtime, const HttpLimits& limits);
+      std::shared_ptr<grpc::Channel> channel, Runtime& runtime, const HttpLimits& limits,
+      bool insecure);
 
   /// Also serves everything on these addresses, which have other TLS files.
   /// @return or why it cannot listen, and the remedy
@@ -40,15 +42,17 @@ class HttpInterface {
   bool owes_responses();
 
  private:
-  HttpInterface(std::shared_ptr<grpc::Channel> channel, Runtime& runtime)
-      : gateway_(std::move(channel)), runtime_(runtime), metrics_(runtime) {}
+  HttpInterface(std::shared_ptr<grpc::Channel> channel, Runtime& runtime, bool insecure)
+      : gateway_(std::move(channel)), runtime_(runtime), metrics_(runtime), insecure_(insecure) {}
   void answer(const HttpRequest& request, const std::shared_ptr<HttpAnswer>& answer);
+  member::RequestContext context_of(const HttpRequest& request);
   /// Returns false, without responding, unless the request is for the metrics or a health check.
   bool serve_monitoring(const HttpRequest& request, const std::shared_ptr<HttpAnswer>& answer);
 
   JsonGateway gateway_;
   Runtime& runtime_;
   MetricsPage metrics_;
+  bool insecure_;
   // The listeners go first.
   std::vector<std::unique_ptr<HttpListener>> more_listeners_;
   std::unique_ptr<HttpListener> listener_;

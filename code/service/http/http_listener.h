@@ -19,6 +19,7 @@
 #include <string_view>
 #include <vector>
 
+#include "member/client_connection.h"
 #include "service/listener/http_handoff.h"
 #include "service/tls/tls_files.h"
 
@@ -34,7 +35,8 @@ struct HttpRequest {
   std::string body = {};
   /// The headers that start with "Grpc-", by their names in lowercase.
   std::map<std::string, std::string> grpc_headers = {};
-  std::string client = {};  ///< "10.0.0.7:41234"
+  std::string client = {};                                 ///< "10.0.0.7:41234"
+  member::ClientConnection connection = {.remote = true};  ///< `insecure` is not set
 
   /// Whether the method is GET or HEAD. The listener leaves out the body of a response to HEAD.
   bool reads_page() const { return method == "GET" || method == "HEAD"; }

@@ -33,6 +33,7 @@ class HttpStream {
 
   executor_type get_executor() { return tcp_.get_executor(); }
   boost::asio::ip::tcp::socket& socket() { return tcp_; }
+  bool has_certificate() const { return tls_ && tls_->has_certificate(); }
 
   /// Both sides agree on keys, if it is to be encrypted; then `begun` hears whether they could.
   template <class Begun>

@@ -130,6 +130,8 @@ grpc::Status apply_headers(const HttpRequest& request, grpc::ClientContext& cont
     }
   }
   context.AddMetadata(gateway_connection_key, request.client);
+  if (!request.connection.remote) context.AddMetadata(gateway_loopback_key, "true");
+  if (request.connection.has_certificate) context.AddMetadata(gateway_certificate_key, "true");
 
   const auto header = request.grpc_headers.find("grpc-timeout");
   if (header == request.grpc_headers.end()) return grpc::Status::OK;

@@ -47,10 +47,11 @@ bool may_be_rebound(const HttpRequest& request, const member::Member& member) {
 }
 
 // Like a watch, a feed may be older than the roles.
-Recorder::Listener while_permitted(security::Caller caller, const member::Member& member,
-                                   Recorder::Listener feed) {
-  return [who = std::move(caller), &member,
+Recorder::Listener while_permitted(security::Caller caller, member::ClientConnection connection,
+                                   const member::Member& member, Recorder::Listener feed) {
+  return [who = std::move(caller), connection, &member,
           tell = std::move(feed)](const std::vector<Recorded>& happened) mutable {
+    if (member::is_anonymous_remote_client(connection, member.state().users())) return false;
     if (auto* const known = std::get_if<security::Recognised>(&who)) {
       *known = member.state().users().again(*known).value_or(*known);
     }
@@ -101,9 +102,9 @@ void tell_whether_to_ask(Runtime& runtime, const HttpRequest& request, const Ans
 }
 
 // Keys and values are in it.
-void tell_run(Runtime& runtime, const HttpRequest& request, const Answer& answer) {
-  const auto credentials = runtime.tokens().credentials_for(request.authorization);
-  runtime.post([answer, request, credentials, &runtime](member::Member& member) {
+void tell_run(Runtime& runtime, const HttpRequest& request, const member::RequestContext& context,
+              const Answer& answer) {
+  runtime.post([answer, request, context, &runtime](member::Member& member) {
     if (!share_with_members(request, member, *answer)) {
       return answer->give(403, "text/plain", "cross-origin requests are not allowed\n");
     }
@@ -111,12 +112,12 @@ void tell_run(Runtime& runtime, const HttpRequest& request, const Answer& answer
       return answer->give(403, "text/plain",
                           "host not allowed: use this member's IP address or localhost\n");
     }
-    const auto follow = [answer, &member, &runtime](const member::Response& done) {
+    const auto follow = [answer, context, &member, &runtime](const member::Response& done) {
       if (!done.result) return give_error(status_of(done.result.error()), *answer);
       const auto& caller = std::get<security::Caller>(*done.result);
-      runtime.trace(while_permitted(caller, member, live_feed(answer)), tail);
+      runtime.trace(while_permitted(caller, context.connection, member, live_feed(answer)), tail);
     };
-    member.submit(member::InspectRequest{member::Privilege::read_all_keys}, {credentials}, follow);
+    member.submit(member::InspectRequest{member::Privilege::read_all_keys}, context, follow);
   });
 }
 

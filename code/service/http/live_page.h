@@ -23,6 +23,7 @@ void show_members(Runtime& runtime, std::string_view query, const Answer& answer
 /// Whether the page of another member may ask for that, with a token.
 void tell_whether_to_ask(Runtime& runtime, const HttpRequest& request, const Answer& answer);
 /// What happens here, for as long as the client listens and may. Pages of other members can ask.
-void tell_run(Runtime& runtime, const HttpRequest& request, const Answer& answer);
+void tell_run(Runtime& runtime, const HttpRequest& request, const member::RequestContext& context,
+              const Answer& answer);
 
 }  // namespace raft::service

@@ -18,6 +18,11 @@ RpcType rpc_type_of(const grpc::experimental::ServerRpcInfo& info) {
   return info.type() == Type::BIDI_STREAMING ? RpcType::bidi_stream : RpcType::client_stream;
 }
 
+// gRPC, like the relay, names an IPv4-mapped address as IPv4.
+bool is_loopback_peer(std::string_view name) {
+  return name.starts_with("ipv4:127.") || name.starts_with("ipv6:%5B::1%5D:");
+}
+
 // Only an interceptor's factory learns the method of every call. This one creates no interceptor,
 // because gRPC would then pass each operation through its completion queue a second time.
 class CallStarter final : public grpc::experimental::ServerInterceptorFactoryInterface {
@@ -129,11 +134,17 @@ ClientCall::~ClientCall() {
 
 void ClientCall::open(bool is_stream) {
   connection_ = peer();
-  if (const auto relayed = relayed_client(connection_)) connection_ = relayed->name;
+  const auto relayed = relayed_client(connection_);
+  if (relayed) connection_ = relayed->name;
   // gRPC can still be reading the requests of a relay that has closed.
   const bool disconnected = is_relay(connection_);
   over_network_ = disconnected || connection_.starts_with("ipv");
-  if (!over_network_) {
+  if (over_network_) {
+    client_ = {.remote = !is_loopback_peer(connection_),
+               .has_certificate = relayed && relayed->has_certificate};
+  } else {
+    client_ = {.remote = !client_metadata().contains(gateway_loopback_key),
+               .has_certificate = client_metadata().contains(gateway_certificate_key)};
     uncount_as_served();
     const auto named = client_metadata().find(gateway_connection_key);
     if (named != client_metadata().end()) {

@@ -16,6 +16,7 @@
 #include <string_view>
 #include <unordered_map>
 
+#include "member/client_connection.h"
 #include "service/base/throttled_warning.h"
 #include "service/listener/admission.h"
 #include "service/listener/cancellations.h"
@@ -26,6 +27,9 @@ namespace raft::service {
 /// The metadata by which the JSON gateway names the HTTP connection of a call. It is ignored in
 /// calls that arrive over the network.
 inline constexpr const char* gateway_connection_key = "raftd-connection";
+/// Likewise, the gateway sets these if its client is on loopback, or has a verified certificate.
+inline constexpr const char* gateway_loopback_key = "raftd-loopback";
+inline constexpr const char* gateway_certificate_key = "raftd-certificate";
 
 /// Makes the context of each call, and learns of its end. For use from any thread.
 class ClientCalls final : public grpc::ContextAllocator {
@@ -90,6 +94,8 @@ class ClientCall final : public grpc::CallbackServerContext {
   bool refused() const { return refused_; }
   /// Names the client's connection. Unlike `peer()`, it tells HTTP connections apart.
   const std::string& connection() const { return connection_; }
+  /// The client's own connection, also behind a relay or the gateway. `insecure` is not set.
+  const member::ClientConnection& client() const { return client_; }
 
   /// Starts the call's metrics. `method` must outlive the call.
   void start(std::string_view method, RpcType type);
@@ -119,6 +125,7 @@ class ClientCall final : public grpc::CallbackServerContext {
   ClientCalls& all_;
   std::size_t least_ = 16 << 10;  // for what gRPC keeps of any call, and for the request
   std::string connection_;
+  member::ClientConnection client_ = {.remote = true};
   Admission::Holding held_;
   bool over_network_ = false;
   bool is_stream_ = false;

@@ -219,7 +219,7 @@ void GrpcListener::relay_grpc(Acceptor::Socket socket, std::unique_ptr<TlsStream
   const auto address = caller_at(socket.native_handle());
   boost::system::error_code error;
   RelayedClient client{grpc_name_of(address), address, socket.local_endpoint(error).port(),
-                       tls ? tls->common_name() : ""};
+                       tls ? tls->common_name() : "", tls && tls->has_certificate()};
   if (error || address.port() == 0) return;  // already disconnected
   const auto warn = [&] {
     const std::string reason = std::generic_category().message(errno);

@@ -21,6 +21,11 @@ std::expected<std::vector<std::string>, std::string> listen_addresses(std::strin
                                                                       const TlsFiles& tls,
                                                                       bool insecure) {
   const char* const certificate = flag.contains("peer") ? "--peer-cert-file" : "--cert-file";
+  const char* const remedy =
+      flag.contains("peer")
+          ? "Set --peer-cert-file, --peer-key-file and --peer-trusted-ca-file"
+          : "Set --cert-file and --key-file, and either require client certificates with "
+            "--trusted-ca-file or set up passwords with 'raftd enable-auth'";
   std::vector<std::string> addresses;
   for (const std::string& url : split_at_commas(urls)) {
     if (url.starts_with("https:") && !tls.used()) {
@@ -34,9 +39,9 @@ std::expected<std::vector<std::string>, std::string> listen_addresses(std::strin
     addresses.push_back(host_and_port(url).value());
     if (!insecure && !on_this_machine(addresses.back()) && (!tls.used() || tls.self_signed)) {
       return std::unexpected(fmt::format(
-          "{}: other hosts could connect to {} and read or write all data.\nSet up TLS with {} "
-          "('raftd certs' generates certificates), listen on 127.0.0.1, or add --insecure.",
-          flag, url, certificate));
+          "{}: other hosts could connect to {} and read or write all data.\n{}. 'raftd certs' "
+          "generates certificates. Otherwise, listen on 127.0.0.1, or add --insecure.",
+          flag, url, remedy));
     }
   }
   return addresses;

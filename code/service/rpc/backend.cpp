@@ -7,8 +7,8 @@
 
 namespace raft::service {
 
-Backend::Backend(Runtime& runtime, bool certificate_users)
-    : runtime_(runtime), certificate_users_(certificate_users) {
+Backend::Backend(Runtime& runtime, bool certificate_users, bool insecure)
+    : runtime_(runtime), certificate_users_(certificate_users), insecure_(insecure) {
   encoder_.start({});
 }
 
@@ -20,8 +20,10 @@ std::string Backend::token_of(const CallContext& call) {
 }
 
 // JSON requests arrive through an in-process channel, so their certificates never count as users.
-member::RequestContext Backend::context_of(const CallContext& call) {
+member::RequestContext Backend::context_of(const ClientCall& call) {
   member::RequestContext context{runtime_.tokens().credentials_for(token_of(call))};
+  context.connection = call.client();
+  context.connection.insecure = insecure_;
   if (certificate_users_ && std::holds_alternative<member::Anonymous>(context.credentials)) {
     const auto client = relayed_client(call.peer());
     if (client && !client->common_name.empty()) {
@@ -38,7 +40,7 @@ member::RequestContext Backend::context_of(const CallContext& call) {
   return context;
 }
 
-void Backend::submit(const CallContext& call, member::Request request, member::Callback callback) {
+void Backend::submit(const ClientCall& call, member::Request request, member::Callback callback) {
   runtime_.submit(std::move(request), context_of(call), std::move(callback));
 }
 

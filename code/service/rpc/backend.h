@@ -35,17 +35,18 @@ class Backend {
   using Responder = std::move_only_function<grpc::Status(const member::Response&)>;
 
   /// @param certificate_users  whether a client certificate's common name counts as a user
-  Backend(Runtime& runtime, bool certificate_users);
+  /// @param insecure           see member::ClientConnection
+  Backend(Runtime& runtime, bool certificate_users, bool insecure);
 
   Runtime& runtime() { return runtime_; }
   /// The call's token, or an empty string.
   static std::string token_of(const CallContext& call);
-  /// The call's credentials, deadline and `hasleader` flag.
-  member::RequestContext context_of(const CallContext& call);
+  /// The call's credentials, connection, deadline and `hasleader` flag.
+  member::RequestContext context_of(const ClientCall& call);
 
   /// Submits a unary call's request. `callback` runs on the loop's thread, and must finish the
   /// call.
-  void submit(const CallContext& call, member::Request request, member::Callback callback);
+  void submit(const ClientCall& call, member::Request request, member::Callback callback);
   /// Submits the request, and finishes the call with the error or with `respond`'s status.
   Unary* serve(ClientCall& call, member::Request request, Responder respond);
   /// The same for a protobuf response. It sets the header after `fill(result, member, response)`,
@@ -76,6 +77,7 @@ class Backend {
  private:
   Runtime& runtime_;
   bool certificate_users_;
+  bool insecure_;
   std::stop_source waiters_stop_;
   std::stop_source streams_stop_;
   FairShares shares_;

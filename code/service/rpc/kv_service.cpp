@@ -38,7 +38,7 @@ class RangeCall final : public Unary {
         call_(dynamic_cast<ClientCall&>(call)),
         connection_(call_.connection()),
         read_(std::move(read)),
-        context_(backend.context_of(call)),
+        context_(backend.context_of(call_)),
         response_(response) {
     call_.delay_shutdown();
     backend_.runtime().post([this](member::Member& member) {

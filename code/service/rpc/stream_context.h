@@ -20,7 +20,7 @@ inline grpc::Status resumable_status(store::Error error) {
 /// A stream's deadline does not apply to each request, and its token may expire between two.
 class StreamContext {
  public:
-  StreamContext(Backend& backend, const CallContext& call)
+  StreamContext(Backend& backend, const ClientCall& call)
       : tokens_(backend.runtime().tokens()),
         token_(Backend::token_of(call)),
         context_(backend.context_of(call)) {

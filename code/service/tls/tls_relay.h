@@ -21,6 +21,7 @@ struct RelayedClient {
   boost::asio::ip::tcp::endpoint address = {};
   std::uint16_t server_port = 0;
   std::string common_name = {};  ///< from its verified certificate; may be empty
+  bool has_certificate = false;
 };
 
 /// Whether gRPC's name for a connection is that of a relay, which may have closed.

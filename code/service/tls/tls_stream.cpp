@@ -156,6 +156,8 @@ std::string_view TlsStream::protocol() const {
 }
 
 // A certificate is requested only if it will be verified.
+bool TlsStream::has_certificate() const { return SSL_get0_peer_certificate(ssl_.get()) != nullptr; }
+
 std::string TlsStream::common_name() const {
   X509* const certificate = SSL_get0_peer_certificate(ssl_.get());
   return certificate == nullptr ? "" : common_name_of(*certificate);

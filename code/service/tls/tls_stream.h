@@ -53,6 +53,8 @@ class TlsStream {
   bool has_input() const;
   /// The protocol from ALPN, or an empty string.
   std::string_view protocol() const;
+  /// Whether the client has presented a certificate, which the handshake has verified.
+  bool has_certificate() const;
   /// The common name in the client's verified certificate, or an empty string.
   std::string common_name() const;
 
