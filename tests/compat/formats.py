@@ -168,7 +168,8 @@ class Format2(unittest.TestCase):
 
     def test_backup(self) -> None:
         subprocess.run([raftd, "snapshot", "restore", self.data / "three.backup", "--name", "r",
-                        "--data-dir", "r", "--initial-cluster", cluster(RESTORED)],
+                        "--data-dir", "r", "--initial-cluster", cluster(RESTORED),
+                        "--bump-revision", "0"],
                        cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
         self.check_cluster(RESTORED, "three.expected.json")
 

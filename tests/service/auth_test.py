@@ -319,7 +319,8 @@ class Guarded:
         self.addCleanup(restored.stop, signal.SIGKILL)
         (member,) = restored.members
         subprocess.run([RAFTD, "snapshot", "restore", backup, "--name", member.name,
-                        "--initial-cluster", f"{member.name}={member.peer_url}"],
+                        "--initial-cluster", f"{member.name}={member.peer_url}",
+                        "--bump-revision", "1000"],
                        cwd=folder, check=True, capture_output=True, timeout=PATIENCE)
         restored.start()
         member.wait_until_it_says("elected leader")

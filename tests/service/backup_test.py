@@ -49,11 +49,11 @@ class ACluster(unittest.TestCase):
         return self.raftd("snapshot", "save", name, "--endpoint",
                           self.cluster.members[1].client_url)
 
-    def restore(self, backup, member):
+    def restore(self, backup, member, bump="0"):
         """Makes a directory for a member, as it is to be started."""
         everybody = member.command[member.command.index("--initial-cluster") + 1]
         return self.raftd("snapshot", "restore", backup, "--name", member.name,
-                          "--initial-cluster", everybody)
+                          "--initial-cluster", everybody, "--bump-revision", bump)
 
 
 class Backups(ACluster):
@@ -87,15 +87,23 @@ class Backups(ACluster):
         self.save("first")
         self.put("another", "key")
         self.save("second")
+        self.assert_first_member_is_rejected(("first", "second", "second"), ("5", "5", "5"))
+
+    def test_members_with_different_bumps_do_not_meet(self):
+        self.save("backup")
+        self.assert_first_member_is_rejected(3 * ("backup",), ("6", "5", "5"))
+
+    def assert_first_member_is_rejected(self, backups, bumps):
         self.cluster.stop(signal.SIGKILL)
-        for member, backup in zip(self.cluster.members, ("first", "second", "second")):
+        for member, backup, bump in zip(self.cluster.members, backups, bumps):
             shutil.rmtree(os.path.join(self.cluster.folder, f"{member.name}.raft"))
-            self.restore(backup, member)
+            self.restore(backup, member, bump)
             os.remove(member.log_file())
             member.start()
         alone, *others = self.cluster.members
         for member in others:
             member.wait_until_it_says("elected leader")
+        alone.wait_until_it_says("cluster ID mismatch")
         self.assertNotIn("elected leader", alone.log())
 
     def test_a_directory_in_use_is_left_alone(self):
@@ -128,7 +136,7 @@ class TheMajorityIsLost(ACluster):
         a.stop(signal.SIGKILL)
         c.stop(signal.SIGKILL)
         b.stop()
-        b.command.append("--force-new-cluster")
+        b.command += ["--force-new-cluster", "--bump-revision", "0"]
         b.start()
         b.wait_until_it_says("Writes that reached only a, c are lost")
         b.wait_until_it_says("serving HTTP")
@@ -137,7 +145,7 @@ class TheMajorityIsLost(ACluster):
         b.call("/v3/kv/put", key=b64("new"))
         b.stop()
         self.assertRegex(self.raftd("wal", "verify", "b.raft"), "^sound: .*snapshot")  # the new log
-        b.command.pop()
+        del b.command[-3:]
         b.start()
         b.wait_until_it_says("serving HTTP")
         # The others are a cluster of their own, if they were not lost after all.

@@ -94,7 +94,7 @@ class JsonWebTokens(unittest.TestCase):
         self.member.stop()
         shutil.rmtree(self.folder / "a.raft")
         snapshot("restore", "backup", "--name", "a", "--data-dir", "a.raft",
-                 "--initial-cluster", "a=" + self.member.peer_url)
+                 "--initial-cluster", "a=" + self.member.peer_url, "--bump-revision", "1000")
         self.member.start()
         insist(lambda: self.client.call("Range", [("token", token)], key=b"k"))
 

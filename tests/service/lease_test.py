@@ -40,7 +40,7 @@ class OneMember(unittest.TestCase):
 
         self.member.stop(signal.SIGKILL)
         shutil.rmtree(os.path.join(self.member.folder, "a.raft"))
-        self.snapshot("restore", "backup", "--name", "a",
+        self.snapshot("restore", "backup", "--name", "a", "--bump-revision", "0",
                       "--initial-cluster", f"a={self.member.peer_url}")
         self.cluster.start()
         new_lease, new_key = self.lock()

@@ -94,7 +94,7 @@ class OneMember(Commands):
         lost = self.client.call("Put", key=b"key", value=b"lost").header.revision
         self.member.stop()
         shutil.rmtree(self.folder / "a.raft")
-        self.assert_succeeds(self.restore("--bump-revision", "1000000000", "--mark-compacted"))
+        self.assert_succeeds(self.restore("--bump-revision", "1000000000"))
         self.cluster.start()
 
         restored = self.client.call("Range", **ALL_KEYS)
@@ -113,9 +113,8 @@ class OneMember(Commands):
     def test_members_with_different_bumps_are_different_clusters(self):
         self.assert_succeeds(self.snapshot(*self.save))
         identities = []
-        for directory, bump in (("x", "5"), ("y", "5"), ("z", "6")):
-            self.assert_succeeds(self.restore("--data-dir", directory, "--bump-revision", bump,
-                                              "--mark-compacted"))
+        for directory, *bump in (("x", "5"), ("y", "5", "--mark-compacted"), ("z", "6")):
+            self.assert_succeeds(self.restore("--data-dir", directory, "--bump-revision", *bump))
             identities.append((self.folder / directory / "identity").read_bytes())
         self.assertEqual(identities[0], identities[1])
         self.assertNotEqual(identities[0], identities[2])
@@ -124,17 +123,19 @@ class OneMember(Commands):
         self.assert_succeeds(self.snapshot(*self.save))
         bump = ("--mark-compacted", "--bump-revision")
         for options, code, message in (
-                (("--bump-revision", "5"), 2, "requires --mark-compacted"),
-                (("--mark-compacted",), 2, "requires --bump-revision"),
-                *(((*bump, bad), 2, "--bump-revision") for bad in ("0", "-1", "1e9", str(2**64))),
+                ((), 2, "needs --bump-revision"),
+                (("--mark-compacted",), 2, "needs --bump-revision"),
+                ((*bump, "0"), 2, "requires a --bump-revision above 0"),
+                *((("--bump-revision", bad), 2, "--bump-revision")
+                  for bad in ("", "-1", "1e9", str(2**64))),
                 ((*bump, str(2**62)), 1, f"must be at most {2**62 - 3}")):
             self.assert_fails(self.restore("--data-dir", "new/a", *options), code, message)
             self.assertFalse((self.folder / "new").exists())
 
     def test_missing_parent_directories_are_created(self):
         self.assert_succeeds(self.snapshot(*self.save))
-        self.assert_succeeds(self.restore("--data-dir", "restored/below/a/"))
-        self.assert_fails(self.restore("--data-dir", "backup/below/a"), 1,
+        self.assert_succeeds(self.restore("--data-dir", "restored/below/a/", "--bump-revision=0"))
+        self.assert_fails(self.restore("--data-dir", "backup/below/a", "--bump-revision=0"), 1,
                           "cannot create the directory backup/below")
         self.member.stop()
         self.member.command += ["--data-dir", str(self.folder / "started/below/a")]
@@ -146,8 +147,52 @@ class OneMember(Commands):
     def test_a_member_keeps_running_beside_files_of_etcd(self):
         self.member.stop()
         (self.folder / "a.raft/member/wal").mkdir(parents=True)
+        (self.folder / "a.etcd/member/snap").mkdir(parents=True)
         self.cluster.start()
         self.assertEqual(self.client.call("Range", key=b"key").kvs[0].value, b"2")
+
+
+class BesideEtcd(Commands):
+    """raftd replaces etcd, and keeps its command line, variables and configuration file."""
+
+    def setUp(self) -> None:
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.member,) = Cluster(RAFTD, str(self.folder), size=1).members
+        self.addCleanup(self.member.stop, signal.SIGKILL)
+        self.start = [RAFTD, "--listen-client-urls", self.member.client_url, "--listen-peer-urls",
+                      self.member.peer_url, "--listen-client-http-urls", "none"]
+        for directory in ("default.etcd", "m1.etcd", "lib/default", "old"):
+            (self.folder / directory / "member/snap").mkdir(parents=True)
+        for name, text in (("named", "name: m1"), ("old", "data-dir: old"),
+                           ("new", "data-dir: from-file")):
+            (self.folder / f"{name}.yml").write_text(text + "\n")
+
+    def test_it_does_not_start_empty(self) -> None:
+        files = sorted(self.folder.rglob("*"))
+        for found, options, variables in (
+                ("default.etcd", (), {}),
+                ("default.etcd", ("--data-dir=",), {}),
+                ("m1.etcd", ("--name", "m1"), {}),
+                ("m1.etcd", (), {"ETCD_NAME": "m1"}),
+                ("m1.etcd", ("--config-file", "named.yml"), {}),
+                ("lib/default", ("--data-dir", "lib"), {}),
+                # With a file, etcd ignores its flags and variables.
+                ("m1.etcd", ("--config-file", "named.yml"), {"ETCD_DATA_DIR": "unused"}),
+                ("old", ("--config-file", "old.yml", "--data-dir", "unused"), {})):
+            with self.subTest(options=options, variables=variables):
+                done = self.run_command([*self.start, *options], variables)
+                self.assert_fails(done, 1, f"{found} is an etcd data directory")
+                self.assert_fails(done, 1, MIGRATION_PAGE)
+                self.assertEqual(sorted(self.folder.rglob("*")), files)
+
+    def test_it_starts_in_a_directory_that_the_operator_has_chosen(self) -> None:
+        for options, variables in ((("--data-dir", "default.raft"), {}), (("--name", "m2"), {}),
+                                   (("--config-file", "new.yml"), {}),
+                                   ((), {"RAFTD_DATA_DIR": "x", "ETCD_DATA_DIR": "old"})):
+            self.member.command, self.member.variables = [*self.start, *options], variables
+            self.member.start()
+            self.member.wait_until_it_says("serving client traffic")
+            self.member.stop()
 
 
 @unittest.skipUnless(find_etcd() and shutil.which("etcdctl"), "etcd is not installed")
@@ -162,10 +207,14 @@ class FilesOfEtcd(Commands):
         backup = Path(__file__).resolve().parents[1] / "compat/8a6770fb/format-1/three.backup"
         start = Cluster(RAFTD, str(self.folder), size=1).members[0].command
 
+        replaced = subprocess.run(start, cwd=etcd.processes.folder, capture_output=True,
+                                  encoding="utf-8", timeout=PATIENCE, check=False)
+        self.assert_fails(replaced, 1, "a.etcd is an etcd data directory")
         for path in (directory, directory / "member"):
             for command in ([*start, "--data-dir", path],
                             [*start, "--data-dir", path, "--force-new-cluster"],
-                            [RAFTD, "snapshot", "restore", backup, "--data-dir", path],
+                            [RAFTD, "snapshot", "restore", backup, "--data-dir", path,
+                             "--bump-revision", "0"],
                             [RAFTD, "wal", "verify", path]):
                 done = self.run_command(command)
                 self.assert_fails(done, 1, "is an etcd data directory")

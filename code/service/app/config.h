@@ -61,6 +61,7 @@ struct Config {
 
   bool insecure = false;
   bool force_new_cluster = false;
+  std::string bump_revision = {};  ///< a whole number; empty: a safe one
 };
 
 }  // namespace raft::service

@@ -64,6 +64,15 @@ std::expected<CommandLine, std::string> parse_command_line(const OptionTable& ta
   return parsed;
 }
 
+// The first setting of an option wins.
+std::string etcd_directory_of(const std::vector<OptionSetting>& settings) {
+  const auto value_of = [&](std::string_view name, const std::string& fallback) {
+    const auto found = std::ranges::find(settings, name, &OptionSetting::name);
+    return found == settings.end() || found->value.empty() ? fallback : found->value;
+  };
+  return value_of("data-dir", value_of("name", "default") + ".etcd");
+}
+
 class ConfigLoader {
  public:
   explicit ConfigLoader(const OptionTable& table) : table_(table) {}
@@ -128,10 +137,18 @@ class ConfigLoader {
     const auto file = read_config_file(path, option_table(scratch));
     if (!file) return std::unexpected(file.error());
     loaded_.warnings.insert(loaded_.warnings.end(), file->warnings.begin(), file->warnings.end());
+    loaded_.etcd_directory = etcd_directory_of(file->settings);
     return apply(file->settings);
   }
 
-  LoadedConfig result() && { return std::move(loaded_); }
+  // etcd reads its flags and variables only if there is no file.
+  LoadedConfig result(const std::vector<OptionSetting>& flags_and_etcd_variables) && {
+    std::string& directory = loaded_.etcd_directory;
+    if (directory.empty()) directory = etcd_directory_of(flags_and_etcd_variables);
+    const auto source = loaded_.sources.find("data-dir");
+    if (source != loaded_.sources.end() && source->second == "RAFTD_DATA_DIR") directory.clear();
+    return std::move(loaded_);
+  }
 
  private:
   std::expected<void, std::string> set(const OptionSpec& option, const OptionSetting& setting) {
@@ -192,7 +209,9 @@ std::expected<LoadedConfig, std::string> load_config(const OptionTable& table,
   if (done) done = loader.apply_file(etcd_variables);
   if (done) done = loader.apply(etcd_variables);
   if (!done) return std::unexpected(done.error());
-  return std::move(loader).result();
+  std::vector<OptionSetting> etcd_settings = command_line->settings;
+  etcd_settings.insert(etcd_settings.end(), etcd_variables.begin(), etcd_variables.end());
+  return std::move(loader).result(etcd_settings);
 }
 
 std::string variable_name(std::string_view prefix, std::string_view option) {

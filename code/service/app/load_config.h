@@ -28,6 +28,9 @@ struct LoadedConfig {
   /// By option name: command_line_source, a variable's name or "FILE:LINE".
   std::map<std::string, std::string, std::less<>> sources = {};
   std::vector<std::string> warnings = {};
+  /// The data directory that etcd would use with the same sources. Empty if RAFTD_DATA_DIR is
+  /// used, because that is meant for raftd.
+  std::string etcd_directory = {};
 };
 
 /// Sets the fields that `table` is bound to. The command line has Go's syntax: one or two dashes,

@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <atomic>
 #include <cstdio>
 #include <cstdlib>
@@ -19,6 +20,7 @@
 #include <string_view>
 #include <vector>
 
+#include "service/app/etcd_data.h"
 #include "service/app/initial_cluster.h"
 #include "service/app/process.h"
 #include "service/app/supervisor.h"
@@ -28,6 +30,7 @@
 #include "service/commands/snapshot_command.h"
 #include "service/commands/wal_command.h"
 #include "service/datadir/new_beginning.h"
+#include "service/listener/listen_urls.h"
 #include "service/tls/certificates.h"
 
 namespace raft::service {
@@ -49,8 +52,8 @@ std::string joined(const std::vector<std::string>& addresses) {
 }
 
 // False, if it cannot.
-bool leave_cluster(const MemberSettings& settings) {
-  const auto left = leave_lost_cluster(settings);
+bool leave_cluster(const Options& options) {
+  const auto left = leave_lost_cluster(options.member, options.revision_bump);
   if (!left) {
     log_line(Gravity::error, left.error());
     return false;
@@ -61,7 +64,27 @@ bool leave_cluster(const MemberSettings& settings) {
           "forced a new one-member cluster at revision {}. Writes that reached only {} are lost. "
           "Never start those members again: delete their data directories and add new members",
           left->revision, left->others.empty() ? "others" : joined(left->others)));
+  if (left->bump > 0) {
+    log_line(Gravity::info,
+             fmt::format("raised the revision to {} and compacted the history, so that no revision "
+                         "is issued twice and watchers reload",
+                         left->revision + left->bump));
+  }
   return true;
+}
+
+void log_anonymous_access(const Options& options) {
+  if (options.insecure) {
+    log_line(Gravity::warning,
+             "--insecure: other hosts may connect without verified TLS or credentials, and can "
+             "then read and write all data. 'raftd certs' generates certificates");
+  } else if (!options.client_tls.both_sides &&
+             !std::ranges::all_of(options.client_addresses, on_this_machine)) {
+    log_line(Gravity::info,
+             "clients on other hosts must log in. If authentication is off, run 'raftd "
+             "enable-auth' against a loopback address, or require client certificates with "
+             "--trusted-ca-file");
+  }
 }
 
 std::expected<void, std::string> prepare_tls(const Options& options) {
@@ -108,19 +131,17 @@ int run(const Options& options) {
     return 1;
   }
   const sigset_t signals = block_signals();  // only now, because opening a FIFO can block
-  if (options.insecure) {
-    log_line(Gravity::warning,
-             "--insecure: other hosts may connect without verified TLS. On a client or peer port, "
-             "they can read and write all data. 'raftd certs' generates certificates");
-  }
+  log_anonymous_access(options);
   for (const std::string& warning : options.warnings) log_line(Gravity::warning, warning);
   if (const auto warning = initial_cluster_warning(options)) log_line(Gravity::warning, *warning);
   take_more_files();
-  if (auto ready = prepare_tls(options); !ready) {
+  auto ready = check_for_etcd_data(options);
+  if (ready) ready = prepare_tls(options);
+  if (!ready) {
     log_line(Gravity::error, ready.error());
     return 1;
   }
-  if (options.leaves_lost_cluster && !leave_cluster(options.member)) return 1;
+  if (options.leaves_lost_cluster && !leave_cluster(options)) return 1;
   auto process = Process::start(options, stop_after);
   if (!process) {
     log_line(Gravity::error, process.error());
@@ -163,7 +184,7 @@ int perform(int count, char** words) {
   absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
   ::setenv("GRPC_VERBOSITY", "NONE", 0);  // what matters of it is said in lines of our own
   if (count > 1 && words[1] == std::string_view("snapshot")) {
-    return snapshot_command(count - 1, words + 1);
+    return snapshot_command(words[0], count - 1, words + 1);
   }
   if (count > 1 && words[1] == std::string_view("enable-auth")) {
     return enable_auth_command(count - 1, words + 1);

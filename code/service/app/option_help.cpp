@@ -60,7 +60,7 @@ Examples:
           --listen-client-urls http://127.0.0.1:42379 \
           --listen-peer-urls http://127.0.0.1:42380
 
-  Save a backup and restore it to a new data directory:
+  Save a backup, and print the command that restores it safely:
     raftd snapshot save backup.db
     raftd snapshot restore backup.db --data-dir restored
 

@@ -138,12 +138,17 @@ OptionTable monitoring_rows(Config& c) {
 OptionTable unsafe_rows(Config& c) {
   return {
       {"insecure", boolean(c.insecure),
-       "Listen on addresses other than loopback without TLS, or with a self-signed certificate. "
-       "Any host that can reach the ports can then read and write all data",
+       "Serve anonymous clients on other hosts, and listen on addresses other than loopback "
+       "without TLS or with a self-signed certificate. Any host that can reach the ports can then "
+       "read and write all data",
        Naming::raftd},
       {"force-new-cluster", boolean(c.force_new_cluster),
        "Restart as a one-member cluster after a permanent loss of quorum. Writes that this member "
        "did not receive are lost. Accepted only on the command line"},
+      {"bump-revision", text(c.bump_revision, "N"),
+       "Amount that --force-new-cluster adds to the revision. With 0, it keeps the history, but "
+       "revisions can repeat and watchers can miss writes",
+       Naming::raftd, "a safe amount from the clock"},
   };
 }
 

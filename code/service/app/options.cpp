@@ -184,7 +184,7 @@ Checked set_metrics_addresses(const Config& config, Options& options) {
     if (!config.insecure && !on_this_machine(found->front()) && (!secure || tls.self_signed)) {
       return std::unexpected(fmt::format(
           "--listen-metrics-urls: other hosts could read the metrics at {}.\nUse https:// with "
-          "--cert-file, listen on 127.0.0.1, or add --insecure.",
+          "--cert-file and --trusted-ca-file, listen on 127.0.0.1, or add --insecure.",
           url));
     }
     (secure ? options.metrics_tls_addresses : options.metrics_addresses).push_back(found->front());
@@ -227,6 +227,16 @@ Checked set_cluster(Config& config, Options& options) {
   options.member.joins = config.initial_cluster_state == "existing";
   options.leaves_lost_cluster = config.force_new_cluster;
   return {};
+}
+
+Checked set_revision_bump(const Config& config, Options& options) {
+  if (config.bump_revision.empty()) return {};
+  options.revision_bump = parse_integer(config.bump_revision);
+  if (options.revision_bump.value_or(-1) < 0) {
+    return std::unexpected("--bump-revision: expected a whole number of 0 or more");
+  }
+  if (config.force_new_cluster) return {};
+  return std::unexpected("--bump-revision requires --force-new-cluster");
 }
 
 // A heartbeat interval has ten ticks. Elections begin after one to one and a half timeouts: with
@@ -312,6 +322,7 @@ std::expected<Options, std::string> make_options(Config& config) {
   if (done) done = set_addresses(config, options);
   if (done) done = set_metrics_addresses(config, options);
   if (done) done = set_cluster(config, options);
+  if (done) done = set_revision_bump(config, options);
   if (done) done = set_logins(config, member.logins);
   if (done) done = set_auto_compaction(config, member.auto_compaction);
   if (!done) return std::unexpected(done.error());
@@ -384,6 +395,7 @@ std::expected<Options, int> options_in(int count, char** words) {
   if (auto done = check_unused_keys(config, *loaded); !done) return usage_error(done.error());
   auto options = make_options(config);
   if (!options) return usage_error(with_sources(options.error(), table, *loaded));
+  options->etcd_directory = loaded->etcd_directory;
   warn_of_unused_tls_options(table, *loaded, *options);
   if (auto done = check_certificate_dates(*options, command == "check-config"); !done) {
     return usage_error(with_sources(done.error(), table, *loaded));

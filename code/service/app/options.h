@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <expected>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,7 +29,7 @@ struct Options {
   bool instrumented = true;                             ///< false for --metrics minimal
   Gravity log_level = Gravity::info;
   LogFormat log_format = LogFormat::text;
-  bool insecure = false;             ///< other machines may be heard without TLS
+  bool insecure = false;             ///< other hosts need no TLS and no credentials
   bool leaves_lost_cluster = false;  ///< see new_beginning.h
   bool certificate_users = false;    ///< --client-cert-auth
   bool has_initial_cluster = false;  ///< `member.book` comes from --initial-cluster
@@ -41,6 +42,9 @@ struct Options {
   std::vector<std::string> plaintext_http_addresses = {};
   /// --listen-client-http-urls names an https:// URL. The default HTTP port does not count.
   bool http_has_own_tls_port = false;
+
+  std::optional<std::int64_t> revision_bump = {};  ///< for --force-new-cluster; none: a safe one
+  std::string etcd_directory = {};                 ///< see LoadedConfig
 };
 
 /// Reads the command line, and what stands elsewhere (app/load_config.h). What there is to

@@ -7,23 +7,30 @@
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <cerrno>
+#include <chrono>
 #include <cstdio>
 #include <cstring>
 #include <expected>
 #include <filesystem>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "service/base/addresses.h"
 #include "service/commands/channel.h"
 #include "service/commands/endpoint.h"
 #include "service/commands/login.h"
+#include "service/commands/shell_command.h"
 #include "service/datadir/backup.h"
 #include "service/datadir/data_directory.h"
 #include "service/datadir/directories.h"
 #include "service/datadir/new_beginning.h"
+#include "service/datadir/revision_bump.h"
 #include "storage/file_disk.h"
+#include "text/parse_integer.h"
 
 namespace raft::service {
 namespace {
@@ -55,6 +62,9 @@ Done show(const std::string& file) {
 // ---- save
 
 const char* remedy_for(const grpc::Status& status, const Login& login) {
+  if (status.error_message() == store::describe(store::Error::anonymous_remote_client).text) {
+    return "Or save the backup on the member's host, from a loopback address.";
+  }
   const bool anonymous = status.error_message() == store::describe(store::Error::user_empty).text;
   if (!anonymous && status.error_code() != grpc::StatusCode::PERMISSION_DENIED) {
     return "Check --endpoint, the TLS options, and that the member is running and has a leader.";
@@ -120,9 +130,6 @@ struct NewMember {
   store::Revision bump = 0;
 };
 
-// Far below the limit of 2^63, so that neither a bump nor later writes can overflow.
-constexpr store::Revision max_restored_revision = store::Revision{1} << 62;
-
 // Members that were restored from different backups must not meet: each would take its own state
 // for that of all. So the cluster ID depends on the backup and the bump.
 std::expected<Identity, std::string> identity_of(NewMember told, const Backup& backup) {
@@ -146,13 +153,7 @@ std::expected<Identity, std::string> identity_of(NewMember told, const Backup& b
 Done restore(const std::string& file, NewMember told) {
   auto backup = read_backup(file);
   if (!backup) return std::unexpected(backup.error());
-  if (told.bump > 0) {
-    const store::Revision max_bump = max_restored_revision - backup->state.store().revision();
-    if (told.bump > max_bump) {
-      return std::unexpected(fmt::format("--bump-revision must be at most {}", max_bump));
-    }
-    backup->state = with_bumped_revision(backup->state, told.bump);
-  }
+  if (auto bumped = bump_revision(backup->state, told.bump); !bumped) return bumped;
   const auto identity = identity_of(told, *backup);
   if (!identity) return std::unexpected(identity.error());
   if (told.directory.empty()) told.directory = told.name + ".raft";
@@ -172,12 +173,38 @@ Done restore(const std::string& file, NewMember told) {
              backup->state.store().revision());
   if (const std::size_t size = identity->book.members().size(); size > 1) {
     fmt::print(
-        "Restore all {} members from this backup, with the same options except for\n"
-        "--name and --data-dir.\n",
-        size);
+        "Restore all {} members from this backup, with --bump-revision {} and the same\n"
+        "other options except for --name and --data-dir.\n",
+        size, told.bump);
   }
   fmt::print("Start raftd with the same --name, --data-dir and --initial-cluster.\n");
   return {};
+}
+
+// Members restore separately and must agree on the bump, so no default would be right. Prints the
+// user's command with a safe bump, and returns the exit status.
+int ask_for_bump(const std::string& file, std::vector<std::string> command) {
+  const auto backup = read_backup(file);
+  if (!backup) {
+    fmt::print(stderr, "raftd: {}\n", backup.error());
+    return 1;
+  }
+  const auto bump =
+      safe_revision_bump(backup->state.store().revision(), std::chrono::system_clock::now());
+  if (!bump) {
+    fmt::print(stderr, "raftd: restore needs --bump-revision, and {}\n", bump.error());
+    return 2;
+  }
+  command.insert(std::ranges::find(command, "--"), {"--bump-revision", std::to_string(*bump)});
+  fmt::print(stderr,
+             "raftd: restore needs --bump-revision, so that no revision is issued twice.\n"
+             "Nothing was changed. If the old cluster has stopped, this command is safe:\n\n"
+             "  {}\n\n"
+             "Every member needs the same number, so use this one on all of them. It comes\n"
+             "from the clock: for a later restore, get a new one. With --bump-revision 0,\n"
+             "revisions repeat, and watchers can miss writes without an error.\n",
+             shell_command(command));
+  return 2;
 }
 
 void add_restore_options(CLI::App& command, NewMember& member) {
@@ -191,20 +218,28 @@ void add_restore_options(CLI::App& command, NewMember& member) {
   text("--initial-cluster-token", member.token, "Text that makes the cluster ID unique", "TEXT");
   text("--initial-advertise-peer-urls", member.peer_urls,
        "Peer URLs of this member, without --initial-cluster", "URLS");
-  CLI::Option* const bump =
-      command.add_option("--bump-revision", member.bump, "Amount to add to the store's revision")
-          ->type_name("N")
-          ->check(CLI::Range(store::Revision{1}, max_restored_revision).description(""));
+  // CLI11's own conversion would take an empty shell variable for 0.
+  const auto set_bump = [&member](const std::string& value) {
+    member.bump = parse_integer(value).value_or(-1);
+    if (member.bump >= 0) return;
+    throw CLI::ValidationError("--bump-revision", "expected a whole number of 0 or more");
+  };
+  command.add_option_function<std::string>("--bump-revision", set_bump)
+      ->description("Amount to add to the revision (required; omit it to see a safe one)")
+      ->type_name("N");
   // Without the compaction, a watch would resume across the lost writes and never notice them.
-  CLI::Option* const compact = command.add_flag("--mark-compacted")
-                                   ->description("Compact all history, so that watchers reload");
-  bump->needs(compact);
-  compact->needs(bump);
+  command.add_flag("--mark-compacted")
+      ->description("Compact all history, so that watchers reload (implied by a bump above 0)");
+  command.callback([&command, &member] {
+    const bool no_bump = command.count("--bump-revision") > 0 && member.bump == 0;
+    if (!no_bump || command.count("--mark-compacted") == 0) return;
+    throw CLI::ValidationError("--mark-compacted requires a --bump-revision above 0");
+  });
 }
 
 }  // namespace
 
-int snapshot_command(int count, char** words) {
+int snapshot_command(const char* program, int count, char** words) {
   CLI::App app("Save, check and restore backups.", "raftd snapshot");
   app.require_subcommand(1);
   std::string file;
@@ -223,12 +258,18 @@ int snapshot_command(int count, char** words) {
   CLI::App* const shows = command("status", "Verify a backup and print its revision and size");
 
   NewMember told;
-  add_restore_options(*command("restore", "Create a data directory for a new cluster"), told);
+  CLI::App* const restores = command("restore", "Create a data directory for a new cluster");
+  add_restore_options(*restores, told);
 
   try {
     app.parse(count, words);
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? 0 : 2;
+  }
+  if (restores->parsed() && restores->count("--bump-revision") == 0) {
+    std::vector<std::string> typed(words, words + count);
+    typed.insert(typed.begin(), program);
+    return ask_for_bump(file, std::move(typed));
   }
   const Done done = saves->parsed()   ? save(endpoint, login, file)
                     : shows->parsed() ? show(file)

@@ -5,8 +5,9 @@
 
 namespace raft::service {
 
-/// @param words  the first is "snapshot"
+/// @param program  the name by which the user has run raftd
+/// @param words    the first is "snapshot"
 /// @return the exit code: 0 done; 1 it cannot be done; 2 bad options
-int snapshot_command(int count, char** words);
+int snapshot_command(const char* program, int count, char** words);
 
 }  // namespace raft::service

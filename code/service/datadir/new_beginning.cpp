@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <chrono>
 #include <cstdint>
 #include <random>
 #include <utility>
@@ -11,6 +12,7 @@
 #include "security/guarded_image.h"
 #include "service/datadir/data_directory.h"
 #include "service/datadir/incarnations.h"
+#include "service/datadir/revision_bump.h"
 #include "service/datadir/small_file.h"
 #include "storage/file_disk.h"
 #include "storage/manifest.h"
@@ -98,7 +100,8 @@ std::expected<void, std::string> begin_log_with(const security::GuardedStore& st
 }
 
 // The old log stays where it is. What counts is the identity, which changes all at once.
-std::expected<LeftBehind, std::string> leave_lost_cluster(const MemberSettings& settings) {
+std::expected<LeftBehind, std::string> leave_lost_cluster(const MemberSettings& settings,
+                                                          std::optional<store::Revision> bump) {
   auto disk = storage::FileDisk::open(settings.directory);
   if (!disk) return std::unexpected(disk.error().text);
   auto before = check_data_directory(settings.directory, *disk);
@@ -118,8 +121,15 @@ std::expected<LeftBehind, std::string> leave_lost_cluster(const MemberSettings& 
   const std::string log = settings.directory + "/" + old.log_folder();
   const auto files = storage::FileDisk::open(log);
   if (!files) return std::unexpected(files.error().text);
-  const auto remains = all_that_is_in(*files, old);
+  auto remains = all_that_is_in(*files, old);
   if (!remains) return std::unexpected(log + ": " + to_string(remains.error()));
+
+  const store::Revision revision = remains->state.store().revision();
+  const auto amount = bump ? *bump : safe_revision_bump(revision, std::chrono::system_clock::now());
+  if (!amount) return std::unexpected("--force-new-cluster: " + amount.error());
+  if (auto bumped = bump_revision(remains->state, *amount); !bumped) {
+    return std::unexpected(bumped.error());
+  }
 
   me.id = old.mine().id;
   me.seat = old.me;
@@ -136,7 +146,7 @@ std::expected<LeftBehind, std::string> leave_lost_cluster(const MemberSettings& 
     return std::unexpected(forgotten.error());
   }
 
-  LeftBehind left{.revision = remains->state.store().revision()};
+  LeftBehind left{.revision = revision, .bump = *amount};
   for (const Roster::Place& place : remains->members.roster.places()) {
     if (place.seat == old.me || !remains->members.everyone().contains(place.seat)) continue;
     left.others.push_back(entry_of(place).name);

@@ -4,6 +4,7 @@
 /// cluster that has lost its majority.
 
 #include <expected>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,14 +24,17 @@ std::expected<void, std::string> begin_log_with(const security::GuardedStore& st
 /// What a member went on with alone.
 struct LeftBehind {
   std::vector<std::string> others = {};  ///< their names
-  store::Revision revision = 0;
+  store::Revision revision = 0;  ///< before the bump
+  store::Revision bump = 0;
 };
 /// A member whose cluster has lost its majority for good leaves it, and becomes a new cluster of
 /// one. It takes everything that is in its log for decided, since nobody can say any more what was.
 /// What the others had and this one had not is lost. If it fails or is interrupted, nothing has
 /// happened.
 /// @param settings  with this member alone in the book
+/// @param bump      what to add to the revision; none: safe_revision_bump()
 /// @return or why it cannot, and what to do about it
-std::expected<LeftBehind, std::string> leave_lost_cluster(const MemberSettings& settings);
+std::expected<LeftBehind, std::string> leave_lost_cluster(const MemberSettings& settings,
+                                                          std::optional<store::Revision> bump);
 
 }  // namespace raft::service
