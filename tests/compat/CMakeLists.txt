@@ -102,7 +102,7 @@ endforeach()
 
 if(TARGET raftd)
   add_custom_target(upgrade-programs)
-  set(releases 5fd52e7f 94f2edb6 aea6053c 80886f32 7d229af9 0fa40405 4a6eadc0)
+  set(releases 5fd52e7f 94f2edb6 aea6053c 80886f32 7d229af9 0fa40405 8da6f341)
   set(ages early early middle middle recent recent latest)
   foreach(release age IN ZIP_LISTS releases ages)
     set(old ${CMAKE_BINARY_DIR}/releases/${release})
