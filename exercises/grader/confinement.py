@@ -26,7 +26,7 @@ SCENARIO_NAME = re.compile(r'"((?:diagrams|exercises)/[^"]+\.raft)"')
 def supplied_headers(exercise: Exercise) -> set[Path]:
     """The files of code/plain/ that complete a submission which has only the edited file."""
     found: set[Path] = set()
-    pending = [file for file in (PLAIN / exercise.extends).glob("*.h") if file.name != exercise.file]
+    pending = list((PLAIN / exercise.extends).glob("*.h"))
     while pending:
         file = pending.pop().resolve()
         if file not in found and file.name != exercise.file and file.is_file():

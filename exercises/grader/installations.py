@@ -48,11 +48,11 @@ def installation_of(program: Path) -> list[Path]:
     """The program, and the files that it needs."""
     folder = program.resolve().parent
     prefix = folder.parent if folder.name in ("bin", "shims") else folder
-    if prefix in (HOME.resolve(), HOME.resolve() / ".local"):  # these have personal scripts and data
+    if prefix in (HOME.resolve(), HOME.resolve() / ".local"):  # these have personal files too
         return [program, *parts_of(prefix, LIBRARIES)]
     if folder.name == "shims":
         return [program, *parts_of(prefix, VERSION_MANAGER_PARTS)]
-    if (prefix / "src/runtime").is_dir():  # Go's root, which may consist of links
+    if program.name == "go" and (prefix / "src/runtime").is_dir():  # its parts may be links
         return [program, *prefix.iterdir()]
     if program.name == "dotnet":
         return [program, *parts_of(prefix, ("host", "packs", "sdk*", "shared"))]
@@ -102,4 +102,5 @@ def shared_libraries(program: Path) -> list[Path]:
     if not shutil.which("ldd"):
         return []
     listing = subprocess.run(["ldd", program], capture_output=True).stdout
-    return [Path(os.fsdecode(name)) for name in re.findall(rb"(?m)^\s*(?:\S+ => )?(/.*) \(", listing)]
+    names = re.findall(rb"(?m)^\s*(?:\S+ => )?(/.*) \(", listing)
+    return [Path(os.fsdecode(name)) for name in names]

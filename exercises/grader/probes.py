@@ -7,7 +7,7 @@ from functools import partial
 from pathlib import Path
 
 from checks import Budget, checker_for
-from installations import installed_programs, toolchain_variables
+from installations import TOOLS, installed_programs, toolchain_variables
 from own_command import Command, Language
 from results import Item, Result, Status
 from sandbox import Sandbox
@@ -42,9 +42,9 @@ def language_problem(workspace: Path, sandbox: Sandbox, language: Language) -> s
 
 
 def command_problem(workspace: Path, sandbox: Sandbox, command: Command) -> str:
-    """A program that cannot be started exits with 126 or 127. Other codes may only mean that it
-    has no --version."""
-    for program in installed_programs(command):
+    """A tool that cannot be started exits with 126 or 127. Other codes may only mean that it has
+    no --version. A teacher's own script is not tried, because it may need a student's files."""
+    for program in (name for name in installed_programs(command) if Path(name).name in TOOLS):
         script = f"{shlex.quote(program)} --version; case $? in 126 | 127) exit 1 ;; esac"
         if problem := problem_with(workspace, sandbox, program, script):
             return problem

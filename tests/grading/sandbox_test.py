@@ -231,6 +231,12 @@ class Toolchains(InClassroom):
         self.room.grade("--levels", "1", "--build", f"sh '{script}'", "--command", "sh run.sh")
         self.assertEqual(self.report_on("ada"), "Compile error:\n\nfinished")
 
+    def test_a_teachers_script_may_start_the_students_program(self) -> None:
+        script = write(self.home / "start", "#!/bin/sh\nexec ./raft")
+        self.room.add("ada", {"own-raft/raft": "#!/bin/sh\necho started >&2"})
+        self.room.grade("--levels", "1", "--command", script)
+        self.assertEqual(result_of(self.room.students()["ada"], "level 1")["output"], "started")
+
     def test_a_tool_that_fails_in_the_sandbox_costs_no_points(self) -> None:
         real = write(self.home / "elsewhere/node", "#!/bin/sh")
         write(self.home / "bin/node", f"#!/bin/sh\nexec '{real}'")
@@ -270,12 +276,11 @@ class Cpp(InClassroom):
             static const int opened = std::puts(
                 std::fopen("{exam}", "r") || std::fopen("../my/new", "w") ? "opened" : "confined");
             """
-        self.room.add("ada", {
-            path_of("1.1"): checks + '#include "../../../code/core/random.h"\n'
-                            + EXERCISES["1.1"].solved_text(),
-            OWN_RAFT: checks.replace("../../../", "../../")
-                      + (ROOT / "tests/exercises/election_only.h").read_text(encoding="utf-8")
-                      + "using OwnRaft = raft::ElectionOnly;\n"})
+        answer = '#include "../../../code/core/random.h"\n' + EXERCISES["1.1"].solved_text()
+        raft = (ROOT / "tests/exercises/election_only.h").read_text(encoding="utf-8")
+        raft += "using OwnRaft = raft::ElectionOnly;\n"
+        self.room.add("ada", {path_of("1.1"): checks + answer,
+                              OWN_RAFT: checks.replace("../../../", "../../") + raft})
         self.room.grade("--exercises", "1.1", "--levels", "1")
         self.assertEqual([self.report_on("ada", item) for item in ("exercise 1.1", "level 1")],
                          ["confined"] * 2)
