@@ -32,6 +32,16 @@ add_test_unless("${missing}" package.net_only
 set_tests_properties(package.net_only PROPERTIES
   ENVIRONMENT "CMAKE=${CMAKE_COMMAND};CXX=${CMAKE_CXX_COMPILER}")
 
+# Programs with another version of Boost, and with libc++.
+add_test_unless("${missing}" package.another_boost
+  ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/host_test.py -v AnotherBoost)
+add_test_unless("${missing}" package.libcxx
+  ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/host_test.py -v Libcxx)
+set(environment CMAKE=${CMAKE_COMMAND} CXX=${CMAKE_CXX_COMPILER} RAFT_PREFIX=${PREFIX}
+  RAFT_WORK=${CMAKE_CURRENT_BINARY_DIR}/host)
+set_tests_properties(package.another_boost package.libcxx PROPERTIES ENVIRONMENT "${environment}")
+set_tests_properties(package.another_boost PROPERTIES FIXTURES_REQUIRED installed-package)
+
 # The default build compiles the counter too, with the project's warnings.
 if(TARGET raft-net)
   file(MAKE_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/include)

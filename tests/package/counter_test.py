@@ -16,6 +16,7 @@ import unittest
 from pathlib import Path
 
 import net_only_test
+import symbols
 
 ROOT = Path(__file__).resolve().parents[2]
 TIMEOUT = 60  # seconds
@@ -120,6 +121,7 @@ class Counter(unittest.TestCase):
         self.run_tool(cmake, "--install", "net", "--prefix", "prefix")
         self.assertCountEqual([file.name for file in self.folder.glob("prefix/**/*.a")],
                               ["libraft-core.a", "libraft-server.a", "libraft-net.a"])
+        self.assertEqual(symbols.conflicts(self.folder / "prefix"), [])
         self.build(f"-DCMAKE_PREFIX_PATH={self.folder}/prefix")
         self.check_failover()
         self.check_plugin()
@@ -136,6 +138,7 @@ class Counter(unittest.TestCase):
         self.run_tool(*git, "commit", "--message=Sources")
         self.build("-DRAFT_GIT_URL=" + repository.as_uri(),
                    "-DCMAKE_DISABLE_FIND_PACKAGE_fmt=ON")
+        self.assertEqual(symbols.conflicts(self.folder / "build"), [])
         self.check_failover()
         self.check_plugin()
 
