@@ -81,10 +81,13 @@ build_quietly() { # like build_targets, but prints nothing if the targets are up
 # Prints the folders in build/ that no command can rebuild: the clusters of ./learn serve, and the
 # data and keys of a program that was started in a folder such as build/bin.
 find_readers_data() {
-  [[ -d build ]] || return 0
-  find -H build -maxdepth 4 -path 'build/cluster*' -prune -print \
-    -o \( -path '*/log/manifest' -o -name ca.key \) -print |
-    sed -E 's,/(log/manifest|ca[.]key)$,,' | sort -u
+  local path
+  for path in build/cluster*; do [[ ! -e $path ]] || echo "$path"; done
+  for path in build/{*,*/*}/{log/manifest,ca.key}; do
+    [[ -f $path && $path != build/cluster* ]] || continue
+    path=${path%/log/manifest}
+    echo "${path%/ca.key}"
+  done
 }
 
 delete_except() { # delete_except PATH KEPT_PATH...
@@ -102,17 +105,16 @@ delete_except() { # delete_except PATH KEPT_PATH...
 
 do_clean() {
   reject_extra_arguments clean "$@"
-  local kept=() found
+  local kept=()
   lock_checkout
-  found=$(find_readers_data) || fail "Could not read all of $CHECKOUT/build. Check its permissions."
-  [[ -z $found ]] || read_lines kept <<<"$found"
+  read_lines kept < <(find_readers_data)
   delete_external_environment
-  if [[ -z $found ]] && build_is_mounted; then
+  if ((${#kept[@]} == 0)) && build_is_mounted; then
     find build/ -mindepth 1 -delete
   else
     delete_except build "${kept[@]}"
   fi || fail "Could not delete all of $CHECKOUT/build. Check its permissions."
-  if [[ -z $found ]]; then
+  if ((${#kept[@]} == 0)); then
     say "Deleted build/."
   else
     say "Deleted build/, except these folders of data and keys:" "${kept[@]/#/  }"
