@@ -8,9 +8,12 @@
  * `hints` are the folded ones below it. Each is shown when the one before has been read.
  */
 
+import { download } from '../drawing/download.js';
 import { h } from '../drawing/html.js';
 import { load } from '../drawing/load.js';
-import { forget, note, progressOf, today } from './progress.js';
+import { Draft } from './draft.js';
+import { DraftNotices } from './draft_notices.js';
+import { asFile, today } from './progress.js';
 import { answered, answersIn } from './sheet.js';
 
 const signs = { right: ['✓', 'correct'], wrong: ['✗', 'incorrect'] };
@@ -26,12 +29,22 @@ export class Desk {
     this.outdated = h('p', { class: 'desk-outdated' }, 'This run is from before your edit. ',
       h('button', { type: 'button', click: () => this.play() }, 'Load the edited scenario'));
     this.starter = this.text?.value ?? this.exercise.sheet;
+    this.draft = new Draft(this.name, () => this.#showNotices());
+    this.notices = new DraftNotices({
+      download: () => download('raft-exercises.json', asFile({ [this.name]: this.draft.facts })),
+      restore: (text) => {
+        this.draft.restore(text);
+        this.#showDraft();
+      },
+      remove: (text) => this.draft.deleteBackup(text),
+    });
+    this.form.after(this.notices.root);
     this.form.addEventListener('submit', (event) => {
       event.preventDefault();
       this.check();
     });
     this.form.addEventListener('input', () => {
-      this.#keep();
+      this.draft.save({ mine: this.mine });
       this.#markOutdated();
     });
     this.#on('hint', () => this.hint());
@@ -40,9 +53,16 @@ export class Desk {
     for (const [i, hint] of hints.entries()) {
       hint.addEventListener('toggle', () => hint.open && this.#read(i + 1));
     }
-    this.#show(progressOf(this.name).mine ?? this.starter);
+    addEventListener('storage', () => this.#followOtherTabs());
+    addEventListener('pageshow', () => this.#followOtherTabs()); // after the Back button
+    addEventListener('beforeunload', (event) => {
+      if (this.draft.hasUnsavedWork) event.preventDefault();
+    });
+    this.form.autocomplete = 'off'; // or the Back button could restore older answers
+    this.#showDraft();
     this.#showHints();
-    if (progressOf(this.name).solved) this.#say('Solved', 'You have already solved this exercise.');
+    this.#showNotices();
+    if (this.draft.facts.solved) this.#say('Solved', 'You have already solved this exercise.');
   }
 
   #on(name, act) {
@@ -62,17 +82,29 @@ export class Desk {
     for (const [i, answer] of answers.entries()) fill(this.questions[i], answer);
   }
 
-  #keep() {
-    note(this.name, { mine: this.mine });
+  #showDraft() {
+    this.#show(this.draft.facts.mine ?? this.starter);
+    this.#clear();
+    this.#markOutdated();
+  }
+
+  #followOtherTabs() {
+    if (this.draft.follow()) this.#showDraft();
+    this.#showHints();
+    this.#showNotices();
+  }
+
+  #showNotices() {
+    const backups = this.draft.facts.backups?.filter((text) => text !== this.starter) ?? [];
+    this.notices.show(this.draft.hasUnsavedWork, backups);
   }
 
   /** As it was before anything was written. */
   beginAnew() {
     if (!confirm('Start over? This erases your work on this exercise.')) return;
-    forget(this.name);
+    this.draft.erase();
     this.#closePlayer();
-    this.#show(this.starter);
-    this.#clear();
+    this.#showDraft();
     for (const hint of this.hints) hint.open = false;
     this.#showHints();
   }
@@ -80,12 +112,12 @@ export class Desk {
   // ---- the judge
 
   async check() {
+    this.#followOtherTabs();
     this.#clear();
     this.#say('', 'Checking …');
     const verdict = await this.#judged();
     if (!verdict) return;
-    this.#keep();
-    if (verdict.solved) note(this.name, { solved: progressOf(this.name).solved ?? today() });
+    if (verdict.solved) this.draft.save({ solved: today() });
     const left = verdict.remarks.filter((remark) => !this.#showAtQuestion(remark));
     this.#say(verdict.solved ? 'Solved' : 'Not yet', headline(verdict, left), ...told(left));
     if (verdict.solved) this.says.append(this.#discussion());
@@ -178,7 +210,7 @@ export class Desk {
 
   /** One more hint than before; the last one again when there is no other. */
   hint() {
-    const next = Math.min(progressOf(this.name).hints ?? 0, this.hints.length - 1);
+    const next = Math.min(this.draft.facts.hints ?? 0, this.hints.length - 1);
     const hint = this.hints[next];
     hint.hidden = false;
     hint.open = true;
@@ -187,12 +219,12 @@ export class Desk {
   }
 
   #read(number) {
-    if (number > (progressOf(this.name).hints ?? 0)) note(this.name, { hints: number });
+    if (number > (this.draft.facts.hints ?? 0)) this.draft.save({ hints: number });
     this.#showHints();
   }
 
   #showHints() {
-    const { hints: read = 0 } = progressOf(this.name);
+    const { hints: read = 0 } = this.draft.facts;
     for (const [i, hint] of this.hints.entries()) hint.hidden = i > read;
   }
 }

@@ -7,15 +7,24 @@
 import { download } from '../drawing/download.js';
 import { h } from '../drawing/html.js';
 import {
+  clearOwnRaftProgress,
+  importOwnRaftProgress,
+  ownRaft,
+  ownRaftProgress,
+  saveOwnRaft,
+} from './own_raft_storage.js';
+import {
   asFile,
+  conflictsWith,
   everything,
   forget,
   fromFile,
-  keepOwnRaft,
-  ownRaft,
   ownRaftIn,
   takeIn,
 } from './progress.js';
+
+const noStorage = "because this browser's storage is full or disabled";
+const maxTitlesInQuestion = 8;
 
 const cards = () => [...document.querySelectorAll('.exercise-card')];
 
@@ -58,7 +67,7 @@ class Keeping {
     });
     const button = (text, click) => h('button', { type: 'button', click }, text);
     this.save = button('Export progress', () =>
-      download('raft-exercises.json', asFile(everything(), ownRaft())),
+      download('raft-exercises.json', asFile(everything(), ownRaft(), ownRaftProgress())),
     );
     this.forget = button('Clear progress', () => this.#forget());
     this.says = h('p', { role: 'status' });
@@ -67,9 +76,10 @@ class Keeping {
     root.append(this.file);
   }
 
-  show(isAny) {
-    this.save.disabled = !isAny && !ownRaft();
-    this.forget.disabled = !isAny;
+  show(hasExercises) {
+    const hasProgress = hasExercises || Object.keys(ownRaftProgress()).length > 0;
+    this.save.disabled = !hasProgress && !ownRaft();
+    this.forget.disabled = !hasProgress;
   }
 
   async #take() {
@@ -77,30 +87,55 @@ class Keeping {
     const text = file ? await file.text() : '';
     const exercises = fromFile(text);
     this.file.value = '';
-    if (exercises) takeIn(exercises);
-    const count = Object.keys(exercises ?? {}).length;
     this.says.textContent = exercises
-      ? `Imported your progress on ${count} ${count === 1 ? 'exercise' : 'exercises'}.` +
-        this.#takeOwnRaft(ownRaftIn(text))
+      ? importFile(exercises, text)
       : 'That is not a progress file. Use one from "Export progress" or "./learn exercise export".';
   }
 
-  /** Returns a sentence to add to the status. */
-  #takeOwnRaft(source) {
-    if (!source) return '';
-    const question = 'Replace the code in the own-Raft editor with the Raft in this file?';
-    if (ownRaft() && ownRaft() !== source && !confirm(question)) {
-      return ' Your own Raft is unchanged.';
-    }
-    return keepOwnRaft(source)
-      ? ' Your own Raft was imported too.'
-      : " Your own Raft was not imported, because the browser's storage is disabled or full.";
-  }
-
   #forget() {
-    const question = 'Erase all your answers, scenarios and progress from this browser?';
-    if (!confirm(ownRaft() ? `${question} Your own Raft is kept.` : question)) return;
-    forget();
-    this.says.textContent = 'Your progress was cleared.';
+    const question = 'Erase all your answers, scenarios, results and progress from this browser?';
+    if (!confirm(ownRaft() ? `${question} Your own Raft's code is kept.` : question)) return;
+    this.says.textContent = clearOwnRaftProgress() && forget()
+      ? 'Your progress was cleared.'
+      : `Your progress was not cleared, ${noStorage}.`;
   }
+}
+
+const counted = (count) => `${count} ${count === 1 ? 'exercise' : 'exercises'}`;
+
+/** Returns the status to show. */
+function importFile(exercises, text) {
+  const conflicts = conflictsWith(exercises);
+  const preferFile = conflicts.length > 0 && confirm(conflictQuestion(conflicts));
+  if (!takeIn(exercises, preferFile)) return `Nothing was imported, ${noStorage}. Keep the file.`;
+  const sentences = [`Imported your progress on ${counted(Object.keys(exercises).length)}.`];
+  if (conflicts.length > 0) {
+    const chosen = preferFile ? "the file's" : "this browser's";
+    sentences.push(`In ${counted(conflicts.length)}, you continue with ${chosen} answer, and the ` +
+      "other version is on the exercise's page.");
+  }
+  return [...sentences, ...importOwnRaft(text)].join(' ');
+}
+
+function conflictQuestion(names) {
+  const titleOf = (name) =>
+    cards().find((card) => nameOf(card) === name)?.querySelector('a').textContent ?? name;
+  const titles = names.slice(0, maxTitlesInQuestion).map(titleOf);
+  if (names.length > titles.length) titles.push(`and ${names.length - titles.length} more`);
+  return `The file and this browser have different answers to:\n\n${titles.join('\n')}\n\n` +
+    "Continue with the file's answers? Either way, the other version stays on the exercise's page.";
+}
+
+/** Returns the sentences to add to the status. */
+function importOwnRaft(text) {
+  const source = ownRaftIn(text);
+  const isNew = Boolean(source) && source !== ownRaft();
+  const question = 'Replace the code in the own-Raft editor with the Raft in this file?';
+  if (isNew && ownRaft() && !confirm(question)) return ['Your own Raft is unchanged.'];
+  if (isNew && !saveOwnRaft(source)) return [`Your own Raft was not imported, ${noStorage}.`];
+  const sentences = source ? ['Your own Raft was imported too.'] : [];
+  if (!importOwnRaftProgress(JSON.parse(text).ownRaftProgress ?? {}, isNew)) {
+    sentences.push(`Some of your own Raft's results were not imported, ${noStorage}.`);
+  }
+  return sentences;
 }

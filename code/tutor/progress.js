@@ -4,13 +4,16 @@
  *
  *     { '02-election/03-split-vote': { solved: '2026-12-21', hints: 1, seen: true, mine: '...' } }
  *
- * These are the words of my/progress.txt (exercises/tutor/progress.py), and what was written. The
- * file also carries the reader's own Raft, as `ownRaft: { 'raft.js': '...' }`.
+ * These are the words of my/progress.txt (exercises/tutor/progress.py), and what was written.
+ * `backups` lists other versions of `mine`, from an import or another tab. The file also carries
+ * the reader's own Raft, as `ownRaft: { 'raft.js': '...' }`, and its `ownRaftProgress`.
  */
 
 const place = 'raft-exercises';
 const heading = 'raft-exercises';
-const ownRaftPlace = 'raft-own-raft-source'; // see exercises/own-raft/browser/source_storage.js
+const types = {
+  solved: 'string', hints: 'number', seen: 'boolean', best: 'number', mine: 'string',
+};
 
 /** All that is kept; nothing where a browser keeps nothing. */
 export function everything() {
@@ -21,43 +24,10 @@ export function everything() {
   }
 }
 
+/** Returns false, and changes nothing, if the storage is disabled or full. */
 function keep(all) {
   try {
     localStorage.setItem(place, JSON.stringify(all));
-  } catch {
-    // it is there until the page is left
-  }
-  dispatchEvent(new Event('exercises-changed'));
-}
-
-/** What is kept of one exercise. */
-export const progressOf = (name) => everything()[name] ?? {};
-
-/** Keeps these facts beside those that are known of it. */
-export function note(name, facts) {
-  const all = everything();
-  keep({ ...all, [name]: { ...all[name], ...facts } });
-}
-
-/** Forgets one exercise, or without a name everything. */
-export function forget(name) {
-  const { [name]: _, ...others } = everything();
-  keep(name ? others : {});
-}
-
-/** The code in the own-Raft editor, or '' if the reader has not written any. */
-export function ownRaft() {
-  try {
-    return localStorage.getItem(ownRaftPlace) ?? '';
-  } catch {
-    return '';
-  }
-}
-
-/** Replaces the code in the own-Raft editor. Returns false if the storage is disabled or full. */
-export function keepOwnRaft(source) {
-  try {
-    localStorage.setItem(ownRaftPlace, source);
   } catch {
     return false;
   }
@@ -65,10 +35,24 @@ export function keepOwnRaft(source) {
   return true;
 }
 
+/** What is kept of one exercise. */
+export const progressOf = (name) => everything()[name] ?? {};
+
+/** Replaces what is kept of one exercise. Returns whether it was saved. */
+export const saveProgress = (name, facts) => keep({ ...everything(), [name]: facts });
+
+/** Forgets one exercise, or without a name everything. Returns whether that was saved. */
+export function forget(name) {
+  const { [name]: _, ...others } = everything();
+  return keep(name ? others : {});
+}
+
 /** Everything as a file. */
-export function asFile(all, raft = '') {
-  const own = raft ? { ownRaft: { 'raft.js': raft } } : {};
-  return `${JSON.stringify({ [heading]: 1, exercises: all, ...own }, null, 1)}\n`;
+export function asFile(all, raft = '', raftProgress = {}) {
+  const file = { [heading]: 1, exercises: all };
+  if (raft) file.ownRaft = { 'raft.js': raft };
+  if (Object.keys(raftProgress).length > 0) file.ownRaftProgress = raftProgress;
+  return `${JSON.stringify(file, null, 1)}\n`;
 }
 
 /** The own Raft in a file that fromFile accepts, or ''. */
@@ -81,29 +65,49 @@ export function ownRaftIn(text) {
 export function fromFile(text) {
   try {
     const { [heading]: version, exercises } = JSON.parse(text);
-    return version === 1 && exercises && typeof exercises === 'object' ? exercises : null;
+    const isValid = typeof exercises === 'object' && Object.values(exercises).every(areFacts);
+    return version === 1 && isValid ? exercises : null;
   } catch {
     return null;
   }
 }
 
-/** Takes in what a file holds, and loses nothing that was done here. */
-export function takeIn(exercises) {
-  const all = everything();
-  for (const [name, other] of Object.entries(exercises)) all[name] = joined(all[name], other);
-  keep(all);
+function areFacts(facts) {
+  const hasType = ([name, type]) => !(name in facts) || typeof facts[name] === type;
+  return Object.entries(types).every(hasType) &&
+    (facts.backups ?? []).every((text) => typeof text === 'string');
 }
 
-/** Both together: the day on which it was solved first, and of two texts the one that solved it. */
-export function joined(mine = {}, other = {}) {
-  const days = [mine.solved, other.solved].filter(Boolean).sort();
-  const text = (mine.solved || !other.solved) && mine.mine ? mine.mine : (other.mine ?? mine.mine);
+/** The names of the exercises for which this browser has a different text. */
+export function conflictsWith(exercises) {
+  const all = everything();
+  return Object.keys(exercises).filter(
+    (name) => all[name]?.mine && exercises[name].mine && all[name].mine !== exercises[name].mine,
+  );
+}
+
+/** Takes in what a file holds, and loses no text of either side. Returns whether it was saved. */
+export function takeIn(exercises, preferFile) {
+  const all = everything();
+  for (const [name, other] of Object.entries(exercises)) {
+    all[name] = preferFile ? joined(other, all[name]) : joined(all[name], other);
+  }
+  return keep(all);
+}
+
+/** Both together: the earliest day of solving, and the first text. Other texts become backups. */
+export function joined(first = {}, second = {}) {
+  const days = [first.solved, second.solved].filter(Boolean).sort();
+  const mine = first.mine || (second.mine ?? first.mine);
+  const texts = new Set([second.mine, ...(first.backups ?? []), ...(second.backups ?? [])]);
+  const backups = [...texts].filter((text) => text && text !== mine);
   const both = {
     solved: days[0],
-    hints: Math.max(mine.hints ?? 0, other.hints ?? 0) || undefined,
-    seen: mine.seen || other.seen || undefined,
-    best: Math.max(mine.best ?? 0, other.best ?? 0) || undefined,
-    mine: text,
+    hints: Math.max(first.hints ?? 0, second.hints ?? 0) || undefined,
+    seen: first.seen || second.seen || undefined,
+    best: Math.max(first.best ?? 0, second.best ?? 0) || undefined,
+    mine,
+    backups: backups.length > 0 ? backups : undefined,
   };
   return Object.fromEntries(Object.entries(both).filter(([, value]) => value !== undefined));
 }

@@ -37,7 +37,8 @@ test('what nobody has answered is empty', () => {
 test('what a file says is what was written into it', () => {
   const all = { '02-election/03-split-vote': { solved: '2026-12-21', mine: 'servers 5\n' } };
   assert.deepEqual(fromFile(asFile(all)), all);
-  for (const other of ['', '{}', '{"raft-exercises":2,"exercises":{}}', 'null']) {
+  for (const other of ['', '{}', '{"raft-exercises":2,"exercises":{}}', 'null',
+    ...[null, 'text', { mine: 7 }, { backups: 'a' }].map((facts) => asFile({ a: facts }))]) {
     assert.equal(fromFile(other), null, other);
   }
 });
@@ -51,9 +52,11 @@ test('a file carries the own Raft, if there is one', () => {
 test('of what was done in two places nothing is lost', () => {
   const here = { hints: 2, mine: 'begun here' };
   const there = { solved: '2026-12-20', hints: 1, mine: 'solved there' };
-  const both = { solved: '2026-12-20', hints: 2, mine: 'solved there' };
-  assert.deepEqual(joined(here, there), both);
+  const facts = { solved: '2026-12-20', hints: 2 };
+  assert.deepEqual(joined(here, there), { ...facts, mine: here.mine, backups: [there.mine] });
+  const both = { ...facts, mine: there.mine, backups: [here.mine] };
   assert.deepEqual(joined(there, here), both);
+  assert.deepEqual(joined(both, here), both);
   assert.deepEqual(joined(undefined, here), here);
 });
 

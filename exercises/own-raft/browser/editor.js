@@ -35,6 +35,8 @@ class Workbench {
   #runAll = button('Run all levels', () => this.#runAllOrStop());
   #status = h('span', { class: 'own-status', role: 'status' });
   #runCount = h('span', { class: 'own-progress' });
+  #unsavedResults = h('p', { class: 'own-unsaved-results', role: 'alert', hidden: true },
+    "This browser's storage is full or disabled, so your results are not saved.");
   #results = new Results({
     watch: () => showReplay(this.#root, this.#replayTitle(), (signal) => this.#replay(signal)),
     goTo: (line) => {
@@ -82,7 +84,8 @@ class Workbench {
       tabs.add('Task', bar(this.#levelList.menu), this.#taskPane.task),
       tabs.add('Protocol', bar(h('b', {}, 'Protocol')), this.#taskPane.protocol),
       tabs.add('Code'),
-      tabs.add('Result', bar(state, this.#runAll), this.#results.root, this.#levelList.map),
+      tabs.add('Result', bar(state, this.#runAll), this.#unsavedResults, this.#results.root,
+        this.#levelList.map),
     ];
     this.#root.replaceChildren(h('div', { class: 'own-panes' }, tabs.root, panes));
     return panes[2];
@@ -180,6 +183,7 @@ class Workbench {
       if (!task) return;
       verdicts.push(verdict);
       this.#progress.record(task.id, verdict, code);
+      this.#unsavedResults.hidden = !this.#progress.hasUnsavedResults;
       if (!hasFailed && !verdict.passed && !verdict.ahead) {
         hasFailed = true;
         if (this.#task === startedOn && level !== startedOn.level) this.#choose(task);

@@ -26,6 +26,8 @@ export function outcomeOf(verdict) {
 export class Progress {
   /** @type {Map<string, any>} Also serves a browser whose storage is full or disabled. */
   #cache = new Map();
+  /** @type {Set<string>} The names of the values that the storage has rejected. */
+  #unsaved = new Set();
 
   /** @param {() => void} changedElsewhere called when another tab has recorded a result */
   constructor(changedElsewhere) {
@@ -34,6 +36,16 @@ export class Progress {
       this.#cache.delete(key.slice(prefix.length));
       if (key.startsWith(`${prefix}result/`)) changedElsewhere();
     });
+    // A page that the Back button restores has missed the events.
+    addEventListener('pageshow', ({ persisted }) => {
+      if (!persisted) return;
+      for (const name of this.#cache.keys()) if (!this.#unsaved.has(name)) this.#cache.delete(name);
+      changedElsewhere();
+    });
+  }
+
+  get hasUnsavedResults() {
+    return [...this.#unsaved].some((name) => name.startsWith('result/'));
   }
 
   /** @returns {string | null} the ID of the task that the reader chose last */
@@ -86,8 +98,9 @@ export class Progress {
     try {
       localStorage.removeItem(prefix + name); // if the next line fails, no outdated value remains
       localStorage.setItem(prefix + name, JSON.stringify(stored));
+      this.#unsaved.delete(name);
     } catch {
-      // The value lasts until the page is closed.
+      this.#unsaved.add(name); // the value lasts until the page is closed
     }
   }
 }
