@@ -1,5 +1,5 @@
 // The machines of an Environment: their driver loop, disks and faults. simulated_network.cpp has
-// the messages.
+// the messages, and directories.cpp has the check of incarnation numbers.
 
 #include "member_sim/environment.h"
 
@@ -46,6 +46,7 @@ Machine& Environment::leader_or_any(Dice& dice, unsigned percent) {
 
 void Environment::start(Machine& machine) {
   if (machine.running || machine.removed || !boot(machine)) return;
+  draw_incarnation(machine);
   machine.running = true;
   machine.changed_at = now();
   ++machine.incarnation;
@@ -123,6 +124,7 @@ void Environment::stop(Machine& machine) {
   machine.paused_until = {};
   machine.turn_due = machine.disk_busy = false;
   machine.connections.clear();
+  machine.admitted.clear();
 }
 
 // ---- faults

@@ -80,6 +80,9 @@ class Environment {
   void crash(Machine& machine, bool power_failure);
   /// Makes the machine listen at another URL, which restarts its program.
   void move(Machine& machine, std::string url);
+  /// Kills the program, and exchanges its directory with `other`. From then on, it is no failure
+  /// of the run if one machine rejects another.
+  void swap_directory(Machine& machine, Directory& other);
   void pause(Machine& machine, Millis duration);
   /// Each sync takes `latency`, but ends with the fault at the latest.
   void slow_disk(Machine& machine, Millis latency, Millis duration);
@@ -132,6 +135,11 @@ class Environment {
     return std::exchange(to.connections[from.id], from.incarnation) != from.incarnation;
   }
 
+  /// Whether `to` accepts a message that `from` sent when it knew `sent`. Stops a machine that has
+  /// run with another directory.
+  bool admit(Machine& from, const KnownIncarnations& sent, Machine& to);
+  bool directories_swapped() const { return directories_swapped_; }
+
   Millis between(Millis low, Millis high) { return random().between(low, high); }
   void record(const Machine& machine, trace::What what);
 
@@ -139,6 +147,8 @@ class Environment {
   Report& findings() { return report_; }
 
  private:
+  void draw_incarnation(Machine& machine);
+  void stop_replaced(Machine& machine, const KnownIncarnations& known);
   void schedule_tick(Machine& machine);
   void drive_disk(Machine& machine);
   void lose(const Machine& to, MessageId traced, trace::LossReason reason);
@@ -156,6 +166,8 @@ class Environment {
   NetworkFaults faults_;
   Millis faults_until_{0};
   Millis network_sound_since_{0};
+  std::uint64_t last_number_ = 0;  // of a directory
+  bool directories_swapped_ = false;
 };
 
 }  // namespace raft::member_sim

@@ -5,9 +5,11 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
+#include "coordination/incarnations.h"
 #include "member/settings.h"
 #include "member_sim/scheduler.h"
 #include "storage/simulated_disk.h"
@@ -43,6 +45,15 @@ class HostClock {
   std::int64_t skew_seconds_ = 0;
 };
 
+/// The contents of a file `incarnations`, shared with the messages that were sent after it.
+using KnownIncarnations = std::shared_ptr<const coordination::Incarnations>;
+
+/// A data directory that is not in use. The default is an empty one.
+struct Directory {
+  storage::SimulatedDisk disk = {};
+  KnownIncarnations known = {};
+};
+
 /// Its Environment changes it. Others only read it.
 struct Machine {
   std::string name = {};
@@ -50,6 +61,7 @@ struct Machine {
   ServerId server = {};
   std::string url = {};  ///< where it listens for peers
   storage::SimulatedDisk disk = {};
+  KnownIncarnations known = {};  ///< beside the log on its disk; null before the first start
   HostClock clock = {};
 
   bool running = false;
@@ -68,8 +80,11 @@ struct Machine {
   std::map<std::uint64_t, std::vector<std::string>> routes = {};
   /// The incarnation of each peer that has connected to this incarnation, by member ID.
   std::map<std::uint64_t, std::uint64_t> connections = {};
+  /// The latest numbers of each peer that the running program has accepted, by member ID.
+  std::map<std::uint64_t, KnownIncarnations> admitted = {};
 
   ServerId slot() const { return server; }
+  coordination::Incarnations::Member incarnation_key() const { return {server, id}; }
   bool has_route_to(const Machine& peer) const {
     const auto found = routes.find(peer.id);
     return found != routes.end() && std::ranges::count(found->second, peer.url) > 0;

@@ -322,9 +322,11 @@ void SimulatedCluster::send(Host& from, std::uint64_t to_id, Packet packet) {
       traced = ++findings().last_message;
       record(from, trace::Sent{traced, std::get<Message>(packet)});
     }
-    transmit(from, *to, transit, traced, [this, &from, to, traced, packet]() mutable {
+    auto arrive = [this, &from, known = from.known, to, traced, packet]() mutable {
+      if (!is_reply(packet) && !admit(from, known, *to)) return;
       receive(from, *to, std::move(packet), traced);
-    });
+    };
+    transmit(from, *to, transit, traced, std::move(arrive));
   }
 }
 

@@ -47,6 +47,15 @@ bool is_ip_address(const std::string& host) {
   return ::inet_pton(host.contains(':') ? AF_INET6 : AF_INET, host.c_str(), &ignored) == 1;
 }
 
+bool is_loopback(const Address& address) {
+  constexpr std::uint8_t loopback_network = 127;
+  const std::string ipv6 = address.host.contains(':') ? address.host : "::ffff:" + address.host;
+  in6_addr ip = {};
+  if (::inet_pton(AF_INET6, ipv6.c_str(), &ip) != 1) return false;
+  if (IN6_IS_ADDR_V4MAPPED(&ip)) return ip.s6_addr[12] == loopback_network;
+  return IN6_IS_ADDR_LOOPBACK(&ip);
+}
+
 Resolved resolve(const Address& address) {
   if (is_ip_address(address.host)) return std::vector{address};
   addrinfo hints = {};

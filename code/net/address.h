@@ -27,6 +27,8 @@ std::expected<Address, std::string> parse_address(std::string_view text);
 /// The inverse of parse_address().
 std::string to_string(const Address& address);
 bool is_ip_address(const std::string& host);
+/// Whether the host is an IP address that only this machine can reach.
+bool is_loopback(const Address& address);
 
 /// The distinct IP addresses of a name, at least one, or an error message.
 using Resolved = std::expected<std::vector<Address>, std::string>;

@@ -1,6 +1,7 @@
 #include "net/dialer.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <utility>
 
 namespace raft::net {
@@ -23,6 +24,18 @@ bool Dialer::send(std::string_view head, std::string_view body) {
 
 void Dialer::flush() {
   if (connected()) connection_->flush();
+}
+
+void Dialer::update_incarnations() {
+  if (!connected() || !sent_incarnations_) return;
+  if (*sent_incarnations_ != handlers_.incarnations()) send_incarnations();
+}
+
+void Dialer::send_incarnations() {
+  std::string frame;
+  enqueue_frame(incarnations_prefix, sent_incarnations_.emplace(handlers_.incarnations()), SIZE_MAX,
+                frame);
+  connection_->send_framed(frame);
 }
 
 // A handshake is never restarted, or two peers could keep interrupting each other.
@@ -93,7 +106,7 @@ void Dialer::start_handshake() {
   }
   Connection::Handlers handlers;
   handlers.on_frame = [this](std::string_view frame) {
-    connected() ? handlers_.on_frame(frame) : finish_handshake(frame);
+    connected() ? handlers_.on_frame(frame) : receive_reply(frame);
   };
   handlers.on_failure = [this](const Failure& failure) {
     connected() ? back_off(failure) : address_failed(failure);
@@ -104,16 +117,21 @@ void Dialer::start_handshake() {
   connection_->flush();
 }
 
-void Dialer::finish_handshake(std::string_view frame) {
+void Dialer::receive_reply(std::string_view frame) {
   const auto reply = decode_hello_reply(frame);
   if (reply && reply->version == 0) return address_failed({Failure::Kind::rejected, reply->reason});
   if (!reply || reply->version < options_.versions.min || reply->version > options_.versions.max) {
     return address_failed({Failure::Kind::protocol, "received a malformed handshake"});
   }
+  if (reply->version >= incarnations_version && !sent_incarnations_) {
+    send_incarnations();
+    return connection_->flush();
+  }
   state_ = State::connected;
   peer_instance_ = reply->instance;
   backoff_ = options_.min_backoff;
   connection_->establish(options_.max_frame_bytes, options_.max_queued_bytes);
+  update_incarnations();  // the pending frames may depend on newer ones
   connection_->send_framed(std::exchange(pending_, {}));
   connection_->flush();
   handlers_.on_connected(reply->version);
@@ -138,6 +156,7 @@ void Dialer::disconnect() {
   timer_.cancel();
   lookup_.reset();
   socket_.reset();
+  sent_incarnations_.reset();
   if (connection_) std::exchange(connection_, nullptr)->close();
 }
 

@@ -28,6 +28,7 @@ class Dialer {
   /// None of these may destroy the dialer.
   struct Handlers {
     std::function<Hello()> make_hello = {};
+    std::function<std::string_view()> incarnations = {};
     std::function<void(std::uint32_t version)> on_connected = {};
     std::function<void(std::string_view)> on_frame = {};
     std::function<void(const Failure&)> on_failure = {};
@@ -44,6 +45,8 @@ class Dialer {
   /// full.
   bool send(std::string_view head, std::string_view body);
   void flush();
+  /// Queues the incarnations if they have changed, even if the queue is full.
+  void update_incarnations();
   /// The peer has connected to us, so it is up. Skips the backoff, and replaces a connection to an
   /// earlier instance of the peer.
   void peer_seen(std::uint64_t instance);
@@ -56,7 +59,8 @@ class Dialer {
   void resolve_next_name();
   void connect_next_ip();
   void start_handshake();
-  void finish_handshake(std::string_view frame);
+  void receive_reply(std::string_view frame);
+  void send_incarnations();
   void address_failed(const Failure& failure);
   void back_off(const Failure& failure);
   void disconnect();
@@ -79,6 +83,7 @@ class Dialer {
   std::unique_ptr<Lookup> lookup_;
   std::unique_ptr<Socket> socket_;
   std::shared_ptr<Connection> connection_;
+  std::optional<std::string> sent_incarnations_;  // the latest on this connection
   std::uint64_t peer_instance_ = 0;
 };
 

@@ -37,7 +37,7 @@ std::expected<std::optional<LogInventory>, std::string> read_log_inventory(
                          .earlier_logs = in.u32(),
                          .segment = in.u64(),
                          .offset = in.u64(),
-                         .extra = std::string(in.rest())};
+                         .incarnations = std::string(in.rest())};
   if (!intact || in.failed()) {
     return std::unexpected("the file 'inventory' is corrupt.\n" + storage::remedy_of_damage());
   }
@@ -54,7 +54,7 @@ std::expected<void, std::string> write_log_inventory(const LogInventory& invento
   out.u32(inventory.earlier_logs);
   out.u64(inventory.segment);
   out.u64(inventory.offset);
-  out.bytes(inventory.extra);
+  out.bytes(inventory.incarnations);
   std::string checksum;
   storage::Encoder(checksum).u32(crc32c(rest));
   return replace_small_file(inventory_file, checksum + rest, root);

@@ -5,7 +5,7 @@
 /// where the log ended at the last start or clean stop, and is written only once that is durable.
 ///
 ///     inventory := checksum:u32 version:u32 cluster:u64 member:u64 earlier_logs:u32
-///                  segment:u64 offset:u64 extra:byte*
+///                  segment:u64 offset:u64 incarnations:byte*
 
 #include <cstdint>
 #include <expected>
@@ -28,7 +28,7 @@ struct LogInventory {
   std::uint32_t earlier_logs = 0;  ///< how often raftd has run with --force-new-cluster
   std::uint64_t segment = 0;       ///< from the log's manifest
   std::uint64_t offset = 0;        ///< from the log's manifest, in bytes
-  std::string extra = {};          ///< raftd's incarnations
+  std::string incarnations = {};   ///< a copy of that file (net/incarnations_file.h)
 };
 
 /// @return none if there is no such file; an error with a remedy if it is unreadable or corrupt

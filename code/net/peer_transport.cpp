@@ -13,6 +13,8 @@
 namespace raft::net {
 namespace {
 
+constexpr const char* malformed_handshake = "received a malformed handshake";
+
 template <class Handler, class... Arguments>
 void call_if_set(const Handler& handler, const Arguments&... arguments) {
   if (handler) handler(arguments...);
@@ -45,8 +47,11 @@ class PeerTransport::Impl {
   void dial(std::uint64_t peer, const std::vector<std::string>& addresses);
   void accept(std::unique_ptr<Socket> socket);
   void receive(ConnectionId id, std::string_view frame);
-  void answer_hello(Accepted& accepted, std::string_view frame);
-  std::expected<Access, std::string> admit(Inbound& info) const;
+  void receive_hello(Accepted& accepted, std::string_view frame);
+  void receive_incarnations(Accepted& accepted, std::string_view incarnations);
+  void finish_handshake(Accepted& accepted);
+  void send_reply(Accepted& accepted, const HelloReply& reply);
+  std::expected<Access, std::string> admit(const Inbound& info) const;
   void member_connected(const Inbound& info);
   void fail(ConnectionId id, const Failure& failure);
   std::shared_ptr<Accepted> remove(ConnectionId id);
@@ -56,6 +61,7 @@ class PeerTransport::Impl {
   const Handlers handlers_;
   const std::uint64_t instance_ = random_instance();
   std::string hello_payload_;
+  std::string incarnations_;
   std::map<std::uint64_t, std::unique_ptr<Dialer>> dialers_;
   ConnectionId last_id_ = 0;
   // Shared, so that a handler can close the connection that it is called for.
@@ -71,6 +77,7 @@ void PeerTransport::Impl::dial(std::uint64_t peer, const std::vector<std::string
     return Hello{options_.versions, options_.cluster, options_.self, peer,
                  instance_,         hello_payload_};
   };
+  handlers.incarnations = [this] { return std::string_view(incarnations_); };
   handlers.on_connected = [this, peer](std::uint32_t version) {
     call_if_set(handlers_.on_connected, peer, version);
   };
@@ -110,35 +117,60 @@ void PeerTransport::Impl::accept(std::unique_ptr<Socket> socket) {
 
 void PeerTransport::Impl::receive(ConnectionId id, std::string_view frame) {
   const std::shared_ptr<Accepted> accepted = inbound_.at(id);
-  if (!accepted->established) return answer_hello(*accepted, frame);
+  const std::uint32_t version = accepted->info.version;
+  if (version == 0) return receive_hello(*accepted, frame);
+  if (version >= incarnations_version && frame.starts_with(incarnations_prefix)) {
+    return receive_incarnations(*accepted, frame.substr(incarnations_prefix.size()));
+  }
+  if (!accepted->established) return fail(id, {Failure::Kind::protocol, malformed_handshake});
   call_if_set(handlers_.on_frame, accepted->info, frame);
 }
 
-void PeerTransport::Impl::answer_hello(Accepted& accepted, std::string_view frame) {
+void PeerTransport::Impl::receive_hello(Accepted& accepted, std::string_view frame) {
   Inbound& info = accepted.info;
-  Connection& connection = *accepted.connection;
   auto hello = decode_hello(frame);
-  if (!hello) return fail(info.id, {Failure::Kind::protocol, "received a malformed handshake"});
+  if (!hello) return fail(info.id, {Failure::Kind::protocol, malformed_handshake});
   info.hello = *std::move(hello);
-  info.certificate_names = connection.certificate_names();
+  info.certificate_names = accepted.connection->certificate_names();
+  const auto version = negotiate(info.hello.versions, options_.versions);
+  if (!version) return send_reply(accepted, {.reason = version.error()});
+  info.version = *version;
+  if (info.version < incarnations_version) return finish_handshake(accepted);
+  send_reply(accepted, {.version = info.version, .instance = instance_});
+}
+
+void PeerTransport::Impl::receive_incarnations(Accepted& accepted, std::string_view incarnations) {
+  Inbound& info = accepted.info;
+  info.incarnations = incarnations;
+  if (!accepted.established) return finish_handshake(accepted);
+  const auto access = admit(info);
+  if (!access) return fail(info.id, {Failure::Kind::rejected, access.error()});
+  if (*access != info.access) remove(info.id);
+}
+
+void PeerTransport::Impl::finish_handshake(Accepted& accepted) {
+  Inbound& info = accepted.info;
   const auto access = admit(info);
   if (!inbound_.contains(info.id)) return;
-  connection.send(encode(access ? HelloReply{.version = info.version, .instance = instance_}
-                                : HelloReply{.reason = access.error()}));
-  connection.flush();
-  if (!access) return fail(info.id, {Failure::Kind::rejected, access.error()});
+  if (!access) return send_reply(accepted, {.reason = access.error()});
+  send_reply(accepted, {.version = info.version, .instance = instance_});
   info.access = *access;
   accepted.established = true;
-  if (*access == Access::guest)
-    return connection.establish(max_handshake_bytes, max_handshake_bytes);
-  connection.establish(options_.max_frame_bytes, options_.max_queued_bytes);
+  if (*access == Access::guest) {
+    return accepted.connection->establish(max_handshake_bytes, max_handshake_bytes);
+  }
+  accepted.connection->establish(options_.max_frame_bytes, options_.max_queued_bytes);
   member_connected(info);
 }
 
-std::expected<Access, std::string> PeerTransport::Impl::admit(Inbound& info) const {
-  const auto version = negotiate(info.hello.versions, options_.versions);
-  if (!version) return std::unexpected(version.error());
-  info.version = *version;
+// A rejection also closes the connection.
+void PeerTransport::Impl::send_reply(Accepted& accepted, const HelloReply& reply) {
+  accepted.connection->send(encode(reply));
+  accepted.connection->flush();
+  if (reply.version == 0) fail(accepted.info.id, {Failure::Kind::rejected, reply.reason});
+}
+
+std::expected<Access, std::string> PeerTransport::Impl::admit(const Inbound& info) const {
   if (!handlers_.on_hello) return std::unexpected("this process accepts no peers");
   return handlers_.on_hello(info);
 }
@@ -180,11 +212,20 @@ std::expected<std::uint16_t, std::string> PeerTransport::listen(std::string_view
   if (!parsed) return std::unexpected(parsed.error());
   const Resolved ips = impl_->options_.resolver(*parsed);
   if (!ips) return std::unexpected(ips.error());
-  return impl_->listener_.listen(*ips);
+  return listen(*ips);
+}
+
+std::expected<std::uint16_t, std::string> PeerTransport::listen(const std::vector<Address>& ips) {
+  return impl_->listener_.listen(ips);
 }
 
 void PeerTransport::set_hello_payload(std::string payload) {
   impl_->hello_payload_ = std::move(payload);
+}
+
+void PeerTransport::set_incarnations(std::string incarnations) {
+  impl_->incarnations_ = std::move(incarnations);
+  for (const auto& [peer, dialer] : impl_->dialers_) dialer->update_incarnations();
 }
 
 void PeerTransport::set_peers(const Peers& peers) {

@@ -42,6 +42,7 @@ struct Inbound {
   Hello hello = {};
   std::uint32_t version = 0;  ///< the negotiated one
   Access access = Access::guest;
+  std::optional<std::string> incarnations = {};  ///< the dialer's latest; none in version 1
 };
 
 /// Use it on the loop's thread, or while the loop is not running. Destroy it before the loop.
@@ -51,7 +52,8 @@ class PeerTransport {
   /// method except set_peers(). A frame is valid only during the call. Any handler may be empty.
   struct Handlers {
     /// Accepts a connection, or returns the reason to send to the dialer. It must check the hello's
-    /// cluster and receiver. If empty, every connection is rejected.
+    /// cluster and receiver. If empty, every connection is rejected. It is called again whenever
+    /// the dialer's incarnations change, and the connection closes unless the result is the same.
     std::function<std::expected<Access, std::string>(const Inbound&)> on_hello = {};
     std::function<void(const Inbound&, std::string_view frame)> on_frame = {};
     /// An inbound connection has failed or was rejected, possibly before its hello.
@@ -73,8 +75,12 @@ class PeerTransport {
   /// Listens on every local IP address of HOST:PORT. Blocks to resolve the name. Returns the port,
   /// or why it cannot.
   std::expected<std::uint16_t, std::string> listen(std::string_view address);
+  /// The same for IP addresses with one port.
+  std::expected<std::uint16_t, std::string> listen(const std::vector<Address>& ips);
   /// Sets the payload of later hellos. The whole hello must fit in max_handshake_bytes.
   void set_hello_payload(std::string payload);
+  /// Each peer that supports incarnations_version receives these before any later frame.
+  void set_incarnations(std::string incarnations);
   /// Dials peers that are new or have new addresses, and disconnects from those not listed.
   void set_peers(const Peers& peers);
   bool connected(std::uint64_t peer) const;

@@ -27,7 +27,7 @@ struct RecoveredLog {
 ///
 /// `options.id` is the survivor's ID, and `options.members` has its address, which may be new.
 /// `options.cluster_name` must be one that the cluster has never had, and `options.directory` must
-/// be missing or empty.
+/// be missing or empty. Start the replica with `options.join` set to false.
 ///
 /// It blocks until the copy is durable, and never changes the survivor's files. After a crash or an
 /// error, call it again. It first marks the new directory, so that Replica::start() fails there

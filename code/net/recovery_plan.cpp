@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <string_view>
 #include <utility>
 
+#include "net/incarnations_file.h"
 #include "net/replica_membership.h"
 #include "storage/manifest.h"
 #include "storage/saved_state.h"
@@ -92,8 +94,10 @@ bool is_log_file(const std::string& name) {
 bool may_overwrite(const FileNames& root, const FileNames& log) {
   const bool unfinished = std::ranges::count(root, recovering_file) != 0;
   const auto is_ours = [&](const std::string& name) {
-    return name == replica_log_folder || name == recovering_file ||
-           (unfinished && name == storage::temporary_name(recovering_file));
+    if (name == replica_log_folder || name == recovering_file) return true;
+    return unfinished &&
+           (name == storage::temporary_name(recovering_file) || name == incarnations_file ||
+            name == storage::temporary_name(incarnations_file));
   };
   return std::ranges::all_of(root, is_ours) &&
          (unfinished ? std::ranges::all_of(log, is_log_file) : log.empty());
@@ -137,6 +141,14 @@ DiskWorks mark_unfinished(const TargetFiles& files) {
   if (!files.has(recovering_file)) works.emplace_back(storage::Create{.file = recovering_file});
   works.emplace_back(storage::SyncDirectory{});
   return works;
+}
+
+// Two recoveries under one name can have the same terms and indexes, with different entries. The
+// top bit tells the number from a founder's, which is a 32-bit checksum.
+std::string new_origin(const storage::LogSettings& settings) {
+  Incarnations known;
+  known.set(Incarnations::origin, settings.salt | std::uint64_t{1} << 63);
+  return known.encode();
 }
 
 void copy_snapshot(const Survivor& survivor, DiskWorks& out) {
@@ -225,9 +237,11 @@ std::expected<RecoveryPlan, std::string> plan_recovery(const Survivor& survivor,
   for (const std::string& name : files->log) plan.copy.emplace_back(storage::Remove{name});
   copy_snapshot(survivor, plan.copy);
   copy_log(survivor.saved, settings, plan.copy);
+  plan.commit = storage::replace_whole_file(incarnations_file, new_origin(settings), files->root);
   // One rename both removes the mark and lets the replica start.
-  plan.commit =
+  const DiskWorks identity =
       storage::replace_whole_file(recovering_file, encode_identity(survivor.identity), files->root);
+  plan.commit.insert(plan.commit.end(), identity.begin(), identity.end());
   plan.commit.emplace_back(storage::Rename{.file = recovering_file, .to = replica_file});
   plan.commit.emplace_back(storage::SyncDirectory{});
   return plan;

@@ -42,7 +42,7 @@ struct RecoveryPlan {
 };
 
 /// Fails unless `target` is empty, holds an unfinished recovery, or already has exactly this state.
-/// @param settings  for the new log; its owner is the survivor's
+/// @param settings  for the new log; its owner is the survivor's, and its salt is random
 std::expected<RecoveryPlan, std::string> plan_recovery(const Survivor& survivor,
                                                        const DirectoryView& target,
                                                        const storage::LogSettings& settings);

@@ -11,60 +11,22 @@
 #include <unordered_map>
 #include <utility>
 
-#include "core/checksum.h"
 #include "core/ensure.h"
 #include "net/address.h"
 #include "net/disk_thread.h"
 #include "net/event_loop.h"
 #include "net/peer_transport.h"
 #include "net/pending_requests.h"
+#include "net/replica_admission.h"
 #include "net/replica_core.h"
 #include "net/replica_directory.h"
-#include "net/replica_membership.h"
-#include "storage/encoding.h"
+#include "net/replica_files.h"
+#include "net/replica_options.h"
 
 namespace raft::net {
 namespace {
 
-constexpr std::uint32_t ticks_per_heartbeat = 10;
 constexpr const char* replica_stopped = "the replica has stopped";
-
-std::chrono::microseconds tick_interval(const ReplicaOptions& options) {
-  return std::chrono::microseconds(options.heartbeat_interval) / ticks_per_heartbeat;
-}
-
-std::expected<ReplicaCore::Settings, std::string> to_settings(const ReplicaOptions& options) {
-  using namespace std::chrono_literals;
-  const auto members = to_configuration(options.members);
-  if (!members) return std::unexpected(members.error());
-  if (!options.members.contains(options.id)) {
-    return std::unexpected("members has no address for this replica's ID, " +
-                           std::to_string(options.id));
-  }
-  if (options.directory.empty()) return std::unexpected("directory must not be empty");
-  for (const auto time : {options.heartbeat_interval, options.election_timeout,
-                          options.request_timeout, options.membership_timeout}) {
-    if (time < 1ms || time > 24h) return std::unexpected("times must be from 1 ms to 24 hours");
-  }
-  if (options.election_timeout < 3 * options.heartbeat_interval) {
-    return std::unexpected("election_timeout must be at least three times heartbeat_interval");
-  }
-  const auto ticks = [&](std::chrono::milliseconds time) {
-    return static_cast<std::uint32_t>(time / tick_interval(options));
-  };
-  return ReplicaCore::Settings{
-      .log = to_log_settings(options),
-      .initial = options.join ? Configuration{} : *members,
-      .timing = {.election_timeout_min = ticks(options.election_timeout),
-                 .election_timeout_max = 2 * ticks(options.election_timeout),
-                 .heartbeat_interval = ticks_per_heartbeat},
-      .request_timeout = ticks(options.request_timeout),
-      .membership_timeout = ticks(options.membership_timeout),
-      .entries_per_snapshot = options.entries_per_snapshot,
-      .pacing = {.clock = [] { return std::chrono::steady_clock::now().time_since_epoch(); },
-                 .time_slice = std::min<std::chrono::nanoseconds>(tick_interval(options), 5ms),
-                 .max_queue_time = std::chrono::nanoseconds(options.request_timeout) / 20}};
-}
 
 std::expected<void, Error> without_value(const Result& result) {
   if (result) return {};
@@ -98,10 +60,10 @@ void log_to_stderr(std::string_view message) {
 // Connects the deterministic core to threads, sockets and files.
 class Replica::Impl {
  public:
-  Impl(ReplicaOptions options, ReplicaCore core, ReplicaDirectory directory);
+  Impl(ReplicaOptions options, ReplicaCore core, ReplicaAdmission admission, storage::FileDisk log);
   ~Impl() { stop(); }
 
-  std::expected<void, std::string> start(const storage::LogOwner& owner, TlsProvider tls);
+  std::expected<void, std::string> start(const std::vector<Address>& ips, TlsProvider tls);
   void submit(Request request, Callback done);
   Result call(Request request);
   ReplicaStatus status();
@@ -110,18 +72,17 @@ class Replica::Impl {
  private:
   PeerTransport::Handlers handlers();
   std::expected<Access, std::string> admit(const Inbound& inbound);
+  void stop_if_replaced();
   bool turn();
   void record_clean_stop();
   void log(std::string message) const;
   bool on_own_thread() const { return std::this_thread::get_id() == thread_; }
 
   const ReplicaOptions options_;
-  std::uint64_t cluster_ = 0;
-  std::uint32_t initial_checksum_;  // of the initial members; 0 if this replica joined
   EventLoop loop_;
   std::atomic<std::thread::id> thread_;  // the one that may use the members below
   ReplicaCore core_;
-  std::optional<storage::FileDisk> lock_;
+  std::optional<ReplicaAdmission> admission_;  // holds the directory's lock
   std::atomic<bool> disk_failed_ = false;
   std::optional<DiskThread> disk_;
   std::optional<PeerTransport> transport_;
@@ -131,12 +92,10 @@ class Replica::Impl {
   std::once_flag stop_once_;
 };
 
-Replica::Impl::Impl(ReplicaOptions options, ReplicaCore core, ReplicaDirectory directory)
-    : options_(std::move(options)),
-      initial_checksum_(crc32c(raft::encode(directory.initial.roster))),
-      core_(std::move(core)),
-      lock_(std::move(directory.root)) {
-  disk_.emplace(std::move(directory.log), [this](std::vector<storage::DiskCompletion> done) {
+Replica::Impl::Impl(ReplicaOptions options, ReplicaCore core, ReplicaAdmission admission,
+                    storage::FileDisk log)
+    : options_(std::move(options)), core_(std::move(core)), admission_(std::move(admission)) {
+  disk_.emplace(std::move(log), [this](std::vector<storage::DiskCompletion> done) {
     if (!done.empty() && done.back().error) disk_failed_ = true;
     loop_.post([this, completions = std::move(done)] {
       for (const storage::DiskCompletion& completion : completions) core_.completed(completion);
@@ -144,19 +103,19 @@ Replica::Impl::Impl(ReplicaOptions options, ReplicaCore core, ReplicaDirectory d
   });
 }
 
-std::expected<void, std::string> Replica::Impl::start(const storage::LogOwner& owner,
+std::expected<void, std::string> Replica::Impl::start(const std::vector<Address>& ips,
                                                       TlsProvider tls) {
-  cluster_ = owner.cluster;
-  transport_.emplace(
-      loop_, TransportOptions{.cluster = cluster_, .self = options_.id, .tls = std::move(tls)},
-      handlers());
-  const std::string& address = options_.members.at(options_.id);
-  std::string payload;
-  storage::Encoder(payload).u32(initial_checksum_);
-  transport_->set_hello_payload(payload + address);
-  const std::string& local = options_.listen_address.empty() ? address : options_.listen_address;
-  const auto port = transport_->listen(local);
-  if (!port) return std::unexpected("cannot listen on " + local + ": " + port.error());
+  transport_.emplace(loop_,
+                     TransportOptions{.cluster = owner_of(options_).cluster,
+                                      .self = options_.id,
+                                      .versions = {.max = incarnations_version},
+                                      .tls = std::move(tls)},
+                     handlers());
+  transport_->set_hello_payload(admission_->hello_payload());
+  transport_->set_incarnations(admission_->incarnations().known().encode());
+  if (const auto port = transport_->listen(ips); !port) {
+    return std::unexpected("cannot listen on " + listen_address_of(options_) + ": " + port.error());
+  }
   loop_.post([this] { thread_ = std::this_thread::get_id(); });
   loop_.start({.tick_interval = tick_interval(options_),
                .on_tick = [this] { core_.tick(); },
@@ -180,6 +139,8 @@ PeerTransport::Handlers Replica::Impl::handlers() {
   };
   handlers.on_outbound_failure = [this](ReplicaId peer, const Failure& failure) {
     core_.set_reachable(peer, false);
+    admission_->dial_failed(peer, failure);
+    if (admission_->stop_reason()) return stop_if_replaced();
     if (std::exchange(logged_failures_[peer], failure.reason) == failure.reason) return;
     log("cannot reach replica " + std::to_string(peer) + ": " + failure.reason);
   };
@@ -187,23 +148,19 @@ PeerTransport::Handlers Replica::Impl::handlers() {
 }
 
 std::expected<Access, std::string> Replica::Impl::admit(const Inbound& inbound) {
-  const Hello& hello = inbound.hello;
-  if (hello.cluster != cluster_) return std::unexpected("it belongs to another cluster");
-  if (hello.receiver != options_.id) {
-    return std::unexpected("its address belongs to replica " + std::to_string(options_.id));
-  }
-  storage::Decoder payload(hello.payload);
-  const std::uint32_t checksum = payload.u32();
-  if (hello.sender == 0 || !parse_address(payload.rest())) {
-    return std::unexpected("malformed handshake");
-  }
-  if (checksum != 0 && initial_checksum_ != 0 && checksum != initial_checksum_) {
-    return std::unexpected(
-        "it started with different initial members; a replica that is added later needs the join "
-        "option and an empty directory");
-  }
-  core_.introduce(hello.sender, std::string(payload.rest()));
+  auto address = admission_->admit(inbound);
+  stop_if_replaced();
+  if (!address) return std::unexpected(address.error());
+  transport_->set_incarnations(admission_->incarnations().known().encode());
+  core_.introduce(inbound.hello.sender, *std::move(address));
   return Access::member;
+}
+
+void Replica::Impl::stop_if_replaced() {
+  const std::optional<std::string>& reason = admission_->stop_reason();
+  if (!reason || core_.stopped()) return;
+  log("stopped: " + *reason);
+  core_.stop(*reason);
 }
 
 bool Replica::Impl::turn() {
@@ -214,6 +171,8 @@ bool Replica::Impl::turn() {
     transport_->set_peers(peers);
     for (const auto& [id, address] : peers) core_.set_reachable(id, transport_->connected(id));
   }
+  // A member that starts later must not learn the number of the wrong directory.
+  if (admission_->stop_reason()) transport_->set_peers({});
   disk_->ask(std::move(out.disk));
   for (const auto& [peer, frame] : out.frames) transport_->send(peer, frame);
   transport_->flush();
@@ -272,14 +231,15 @@ void Replica::Impl::stop() {
     transport_.reset();
     disk_.reset();
     if (!disk_failed_) record_clean_stop();
-    lock_.reset();
+    admission_.reset();
   });
 }
 
 void Replica::Impl::record_clean_stop() {
   auto disk = storage::FileDisk::open(options_.directory + "/log");
   if (!disk) return log(disk.error().text);
-  const auto recorded = record_log_end(options_.directory, {cluster_, options_.id}, *lock_, *disk);
+  const auto recorded = record_log_end(options_.directory, owner_of(options_),
+                                       admission_->incarnations().root(), *disk);
   if (!recorded) log(recorded.error());
 }
 
@@ -287,6 +247,8 @@ std::expected<std::unique_ptr<Replica>, std::string> Replica::start(const Replic
                                                                     StateMachine& machine) {
   auto settings = to_settings(options);
   if (!settings) return std::unexpected("invalid options: " + settings.error());
+  const auto ips = resolve_listen_address(options);
+  if (!ips) return std::unexpected(ips.error());
   TlsProvider tls;
   if (options.tls) {
     const auto context = load_tls_context(*options.tls);
@@ -301,8 +263,11 @@ std::expected<std::unique_ptr<Replica>, std::string> Replica::start(const Replic
   if (!core) return std::unexpected(options.directory + ": " + core.error());
   const auto recorded = record_log_end(options.directory, owner, directory->root, directory->log);
   if (!recorded) return std::unexpected(recorded.error());
-  auto impl = std::make_unique<Impl>(options, *std::move(core), *std::move(directory));
-  const auto started = impl->start(owner, std::move(tls));
+  auto admission = ReplicaAdmission::open(options, directory->initial, std::move(directory->root));
+  if (!admission) return std::unexpected(admission.error());
+  auto impl = std::make_unique<Impl>(options, *std::move(core), *std::move(admission),
+                                     std::move(directory->log));
+  const auto started = impl->start(*ips, std::move(tls));
   if (!started) return std::unexpected(started.error());
   return std::unique_ptr<Replica>(new Replica(std::move(impl)));
 }

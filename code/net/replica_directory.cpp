@@ -4,6 +4,7 @@
 #include <random>
 #include <utility>
 
+#include "net/incarnations_file.h"
 #include "net/log_inventory.h"
 #include "net/marker_file.h"
 #include "net/replica_files.h"
@@ -30,6 +31,18 @@ std::expected<void, std::string> check_no_recovery_began(const std::string& path
   if (!marked) return std::unexpected(marked.error());
   if (*marked) return std::unexpected(describe_unfinished_recovery(path, marker));
   return {};
+}
+
+// Fails if the file is missing, or is an older copy than the inventory records.
+std::expected<Incarnations, std::string> read_latest_incarnations(const std::string& path,
+                                                                  const storage::FileDisk& root) {
+  auto known = read_incarnations(root);
+  if (!known) return std::unexpected(path + ": " + known.error());
+  const auto inventory = read_log_inventory(root);
+  if (!inventory) return std::unexpected(path + ": " + inventory.error());
+  const auto mismatch = check_incarnations(*known, inventory->value_or(LogInventory{}));
+  if (mismatch) return std::unexpected(describe_mismatch(path, *mismatch));
+  return known;
 }
 
 // The file `replica` is written last, so it proves that a log has existed.
@@ -76,11 +89,17 @@ std::expected<void, std::string> record_log_end(const std::string& path,
                                                 const storage::LogOwner& owner,
                                                 storage::FileDisk& root, storage::FileDisk& log) {
   if (auto checked = check_files({path, &root, &log}, owner); !checked) return checked;
+  const auto known = read_latest_incarnations(path, root);
+  if (!known) return std::unexpected(known.error());
   const auto found = inspect_log(path, &log, replica_log_folder);
   if (!found) return std::unexpected(found.error());
   if (auto synced = sync_log_directory(*found, owner, log); !synced) return synced;
   const storage::BatchEnd end = found->synced();
-  return write_log_inventory({.owner = owner, .segment = end.segment, .offset = end.offset}, root);
+  return write_log_inventory({.owner = owner,
+                              .segment = end.segment,
+                              .offset = end.offset,
+                              .incarnations = known->encode()},
+                             root);
 }
 
 }  // namespace raft::net

@@ -29,7 +29,7 @@ struct ReplicaDirectory {
 };
 
 /// Records where the log ends, so that the next start notices an older copy. Call it after the log
-/// has passed recovery, and while nothing writes to it.
+/// has passed recovery, and while nothing writes to it. Fails if `incarnations` is missing or old.
 std::expected<void, std::string> record_log_end(const std::string& path,
                                                 const storage::LogOwner& owner,
                                                 storage::FileDisk& root, storage::FileDisk& log);

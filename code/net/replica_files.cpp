@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "core/checksum.h"
+#include "net/incarnations_file.h"
 #include "net/log_inventory.h"
 #include "storage/encoding.h"
 #include "storage/whole_file.h"
@@ -40,8 +41,9 @@ std::expected<void, std::string> check_unused(const DirectoryView& directory) {
   if (auto checked = check_not_a_log(directory.path, *directory.root); !checked) return checked;
   const auto log = inspect_log(directory.path, directory.log, replica_log_folder);
   if (!log) return std::unexpected(log.error());
-  const bool has_inventory = std::ranges::count(*names, inventory_file) != 0;
-  if (!has_inventory && !log->was_written() && !log->has_snapshot) return {};
+  const bool has_started = std::ranges::count(*names, inventory_file) != 0 ||
+                           std::ranges::count(*names, incarnations_file) != 0;
+  if (!has_started && !log->was_written() && !log->has_snapshot) return {};
   return std::unexpected(directory.path +
                          ": the directory has been used, but has no file 'replica'; restore that "
                          "file, or start a new replica in an empty directory");

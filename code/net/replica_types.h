@@ -38,7 +38,8 @@ struct ReplicaOptions {
   /// The initial members, including this replica. All of them must use the same list. After the
   /// first start, only this replica's own address is read from here.
   Members members = {};
-  /// Created if missing. Holds the log and the snapshots.
+  /// Created if missing. Holds the log and the snapshots. A replica stops if its peers have met it
+  /// with another directory.
   std::string directory = {};
   /// Wait for add_member() instead of forming a new cluster. Matters only on the first start.
   bool join = false;
@@ -46,7 +47,7 @@ struct ReplicaOptions {
   std::string cluster_name = {};
   /// Empty: this replica's address in `members`.
   std::string listen_address = {};
-  /// Without TLS, any process that can reach the port can act as a replica.
+  /// Required, with a trusted CA, unless the replica listens only on loopback or is `insecure`.
   std::optional<TlsCertificates> tls = {};
 
   /// The time between a leader's heartbeats.
@@ -65,6 +66,10 @@ struct ReplicaOptions {
   /// Receives leader changes and connection errors, on the replica's thread. Each line starts with
   /// the replica's ID. Empty: discard them.
   std::function<void(std::string_view)> log = log_to_stderr;
+
+  /// Listen beyond loopback without checking certificates. Any process that can reach the port can
+  /// then act as a replica, and read or change the state.
+  bool insecure = false;
 };
 
 /// Why a request failed.

@@ -24,6 +24,9 @@ REPLACED = {f"code/service/{name}.h" for name in """
 REPLACED |= {"code/service/rpc/callback_threads.h", "code/service/tls/tls_endpoint.h"}
 # The same goes for --mine's comparison of whole runs, which a comparison of single steps replaces.
 REPLACED |= {"code/cli/console/demo_comparison.h", "code/cli/mine/divergence.h"}
+# And for raftd's own check of incarnations, which the library's replaces.
+REPLACED |= {"code/service/incarnations.h", "code/service/datadir/incarnations.h",
+             "code/service/datadir/inventory.h"}
 
 
 def headers(release: str) -> list[str]:

@@ -38,6 +38,7 @@ struct Peer {
   std::optional<PeerTransport> transport;
   std::uint16_t port = 0;
   std::expected<Access, std::string> verdict = Access::member;
+  std::function<void()> during_hello = [] {};
   std::vector<Inbound> hellos;
   std::vector<std::string> frames;
   std::vector<std::string> replies;
@@ -82,7 +83,9 @@ class Transport : public testing::Test {
     options.cluster = 9;
     options.self = id;
     const PeerTransport::Handlers handlers{
-        [&](const Inbound& in) { return peer.hellos.push_back(in), peer.verdict; },
+        [&](const Inbound& in) {
+          return peer.hellos.push_back(in), peer.during_hello(), peer.verdict;
+        },
         [&](const Inbound&, std::string_view frame) { peer.frames.emplace_back(frame); },
         [&](const Inbound&, const Failure& why) { peer.inbound_failures.push_back(why); },
         [&](std::uint64_t, std::uint32_t) { ++peer.connects; },
@@ -184,6 +187,69 @@ TEST_F(Transport, passes_the_hello_and_replies_only_on_request) {
   EXPECT_FALSE(send(receiver, 1, "no outbound connection"));
   on_loop([&] { receiver.transport->reply(in.id, "re", "ply"), receiver.transport->flush(); });
   EXPECT_TRUE(eventually([&] { return dialer.replies == std::vector{"reply"s}; }));
+}
+
+TEST_F(Transport, sends_the_latest_incarnations_ahead_of_each_frame) {
+  const TransportOptions options{.versions = {.max = incarnations_version}, .max_queued_bytes = 1};
+  Peer& dialer = start(1, options);
+  Peer& receiver = start(2, options);
+  on_loop([&] { dialer.transport->set_incarnations("first"); });
+  dial(dialer, 2, receiver.address());
+  ASSERT_TRUE(eventually([&] { return dialer.connects == 1; }));
+  on_loop([&] {
+    EXPECT_TRUE(dialer.transport->send(2, "fills the queue"));
+    for (const char* next : {"second", "second"}) dialer.transport->set_incarnations(next);
+    dialer.transport->flush();
+  });
+  ASSERT_TRUE(eventually([&] { return receiver.hellos.size() >= 2; }));
+
+  on_loop([&] {
+    EXPECT_EQ(receiver.hellos.at(0).incarnations, "first");
+    EXPECT_EQ(receiver.hellos.back().incarnations, "second");
+    receiver.verdict = std::unexpected("another history");
+    dialer.transport->set_incarnations("third");
+    dialer.transport->flush();
+    dialer.transport->send(2, "depends on the third");
+    dialer.transport->flush();
+  });
+  EXPECT_TRUE(eventually([&] {
+    const std::vector<Failure>& failures = dialer.outbound_failures;
+    return !failures.empty() && failures.back().reason == "another history";
+  }));
+  EXPECT_EQ(on_loop([&] { return receiver.frames; }), std::vector{"fills the queue"s});
+}
+
+TEST_F(Transport, sends_incarnations_that_change_during_the_handshake) {
+  const TransportOptions options{.versions = {.max = incarnations_version}};
+  Peer& dialer = start(1, options);
+  Peer& receiver = start(2, options);
+  on_loop([&] {
+    receiver.during_hello = [&] { dialer.transport->set_incarnations("newer"); };
+    dialer.transport->set_peers({{2, {receiver.address()}}});
+    dialer.transport->send(2, "frame");
+  });
+  ASSERT_TRUE(eventually([&] { return !receiver.frames.empty(); }));
+  EXPECT_EQ(on_loop([&] { return receiver.hellos.back().incarnations; }), "newer");
+}
+
+TEST_F(Transport, sends_no_incarnations_to_a_peer_of_version_1) {
+  Peer& dialer = start(1, {.versions = {.max = incarnations_version}});
+  Peer& receiver = start(2);
+  dial(dialer, 2, receiver.address());
+  ASSERT_TRUE(eventually([&] { return dialer.connects == 1; }));
+  on_loop([&] { dialer.transport->set_incarnations("numbers"); });
+  send(dialer, 2, "frame");
+  ASSERT_TRUE(eventually([&] { return !receiver.frames.empty(); }));
+  EXPECT_EQ(on_loop([&] { return receiver.frames; }), std::vector{"frame"s});
+  EXPECT_EQ(on_loop([&] { return receiver.hellos.back().incarnations; }), std::nullopt);
+}
+
+TEST_F(Transport, accepts_no_frame_before_the_incarnations) {
+  Peer& receiver = start(2, {.versions = {.max = incarnations_version}});
+  const Hello hello{.versions = {.max = incarnations_version}, .sender = 1, .receiver = 2};
+  connect_raw(receiver, framed(encode(hello)) + framed("frame"));
+  EXPECT_EQ(first(receiver.inbound_failures).kind, Failure::Kind::protocol);
+  EXPECT_TRUE(on_loop([&] { return receiver.frames.empty(); }));
 }
 
 TEST_F(Transport, reports_the_reason_for_a_rejection_and_sends_nothing) {

@@ -118,7 +118,7 @@ TEST_F(Recovery, turns_a_survivor_into_a_cluster_that_can_grow) {
   replicas.clear();
   const auto before = contents(directory / "old2");
 
-  const ReplicaOptions survivor = options("new", 2, true);
+  const ReplicaOptions survivor = options("new", 2);
   ASSERT_EQ(outcome(recover_cluster(directory / "old2", survivor)), "done");
   EXPECT_EQ(start(survivor).read(""), "abcdefg");
   EXPECT_EQ(replicas[2]->status().members, survivor.members);
@@ -136,6 +136,50 @@ TEST_F(Recovery, turns_a_survivor_into_a_cluster_that_can_grow) {
   write(*replicas[1], "h");
   EXPECT_EQ(replicas[1]->read(""), "abcdefgh");
   EXPECT_TRUE(contents(directory / "old2") == before);
+}
+
+TEST_F(Recovery, keeps_two_recoveries_under_one_name_apart) {
+  write(start(options("old", 1)), "a");
+  start(options("old", 2, true));
+  add(*replicas[1], 2);
+  replicas.clear();
+
+  ASSERT_EQ(error_of(options("new", 1)), "done");
+  start(options("new", 1));
+  start(options("new", 3, true));
+  add(*replicas[1], 3);
+  write(*replicas[3], "bc");
+  replicas.clear();
+
+  std::atomic<bool> explained = false;
+  ReplicaOptions second = options("new", 2);
+  second.membership_timeout = 500ms;
+  second.log = [&](std::string_view line) {
+    if (line.contains("cannot reach replica 3: it has another history")) explained = true;
+  };
+  ASSERT_EQ(outcome(recover_cluster(directory / "old2", second)), "done");
+  write(start(second), "xyz");
+  start(options("new", 3, true));
+  EXPECT_TRUE(fixtures::eventually([&] {
+    EXPECT_FALSE(replicas[2]->add_member(3, addresses[3]));
+    return explained.load();
+  }));
+  EXPECT_EQ(replicas[2]->read(""), "axyz");
+  replicas.erase(2);
+  start(options("new", 1));
+  EXPECT_EQ(replicas[3]->read(""), "abc");
+}
+
+TEST_F(Recovery, leaves_no_directory_that_ignores_join) {
+  create_source();
+  ASSERT_EQ(error_of(options("new", 1)), "done");
+  Text machine;
+  EXPECT_THAT(outcome(Replica::start(options("new", 1, true), machine)), HasSubstr("cannot join"));
+  EXPECT_EQ(start(options("new", 1)).read(""), "abcde");
+
+  start(options("new", 2, true));
+  add(*replicas[1], 2);
+  EXPECT_EQ(start(options("new", 1, true)).read(""), "abcde");  // it has a cluster by now
 }
 
 TEST_F(Recovery, reports_where_the_log_ends_and_takes_a_new_address) {
@@ -233,8 +277,8 @@ TEST_F(Recovery, that_was_rejected_prevents_a_first_start) {
   for (const char* const target : {"new", "new2/", "notes", "old1/new"}) {
     ReplicaOptions survivor = options("new", 1);
     survivor.directory = directory / target;
-    EXPECT_FALSE(recover_cluster(source + (survivor.directory.contains("old1") ? "" : "-typo"),
-                                 survivor));
+    EXPECT_FALSE(
+        recover_cluster(source + (survivor.directory.contains("old1") ? "" : "-typo"), survivor));
     EXPECT_THAT(outcome(Replica::start(survivor, machines[1])), HasSubstr("call it again"))
         << target;
   }

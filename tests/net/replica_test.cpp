@@ -189,6 +189,110 @@ TEST_F(Replicas, do_not_start_with_a_lost_or_older_log) {
   EXPECT_EQ(start(options(1, 1)).read(""), "new");
 }
 
+TEST_F(Replicas, do_not_start_with_lost_or_older_incarnations) {
+  namespace fs = std::filesystem;
+  const std::string file = directory / "1/incarnations";
+  start(options(1, 2));
+  fs::copy(file, directory / "older");
+  ASSERT_TRUE(write(start(options(2, 2)), "x"));
+  replicas.clear();
+  fs::rename(file, directory / "latest");
+  EXPECT_THAT(start_error(options(1, 2)), HasSubstr("1/incarnations: this file is missing"));
+  fs::rename(directory / "older", file);
+  EXPECT_THAT(start_error(options(1, 2)), HasSubstr("is older than 'inventory'"));
+
+  fs::rename(directory / "latest", file);
+  for (const char* name : {"1/replica", "1/inventory", "1/log"}) fs::remove_all(directory / name);
+  EXPECT_THAT(start_error(options(1, 2)), HasSubstr("the directory has been used"));
+}
+
+TEST_F(Replicas, stop_if_a_peer_has_met_them_with_another_directory) {
+  for (const ReplicaId id : {1U, 2U, 3U}) start(options(id, 3));
+  for (const ReplicaId id : {1U, 2U, 3U}) ASSERT_TRUE(write(*replicas[id], "old"));
+  replicas.erase(3);
+  ASSERT_TRUE(write(*replicas[1], "acknowledged"));
+  replicas.clear();
+
+  start(options(3, 3));
+  for (const bool join : {false, true}) {
+    ReplicaOptions wrong = options(2, 3);
+    wrong.directory = directory / (join ? "joined" : "founded");
+    wrong.join = join;
+    const Result result = start(wrong).propose("lost");
+    ASSERT_FALSE(result);
+    EXPECT_TRUE(result.error().permanent);
+    EXPECT_THAT(replicas[2]->status().stopped.value_or(""),
+                HasSubstr("replica 3 has met this replica with another directory than '" +
+                          wrong.directory + "'. Start it with that directory"));
+  }
+  EXPECT_EQ(start(options(2, 3)).read(""), "acknowledged");
+}
+
+TEST_F(Replicas, keep_both_histories_if_no_running_peer_could_know) {
+  start(options(1, 3));
+  ASSERT_TRUE(write(start(options(2, 3)), "first history"));
+  replicas.clear();
+  ReplicaOptions wrong = options(2, 3);
+  wrong.directory = directory / "elsewhere";
+  start(wrong);
+  ASSERT_TRUE(write(start(options(3, 3)), "second history"));
+
+  std::atomic<bool> explained = false;
+  ReplicaOptions intact = options(1, 3);
+  intact.log = [&](std::string_view line) {
+    if (line.contains("replica 3: it has another history, in which replica 2")) explained = true;
+  };
+  start(intact);
+  EXPECT_TRUE(fixtures::eventually([&] { return explained && replicas[2]->status().stopped; }));
+  replicas.clear();
+
+  start(wrong);
+  EXPECT_EQ(start(options(3, 3)).read(""), "second history");
+  replicas.clear();
+  start(options(2, 3));
+  EXPECT_EQ(start(options(1, 3)).read(""), "first history");
+}
+
+TEST_F(Replicas, accept_a_late_first_start_and_a_move) {
+  start(options(1, 3));
+  ASSERT_TRUE(write(start(options(2, 3)), "early"));
+  EXPECT_EQ(start(options(3, 3)).read(""), "early");
+
+  ReplicaOptions moved = options(2, 3);
+  moved.members[2] = free_addresses(1)[1];
+  moved.directory = directory / "moved";
+  replicas.erase(2);
+  std::filesystem::rename(directory / "2", moved.directory);
+  start(moved);
+  ASSERT_TRUE(fixtures::eventually(
+      [&] { return replicas[1]->add_member(2, moved.members[2]).has_value(); }));
+  EXPECT_TRUE(write(*replicas[2], "late"));
+}
+
+TEST_F(Replicas, admit_no_strangers_beyond_loopback_unless_insecure) {
+  ReplicaOptions exposed = options(1, 1);
+  for (const char* address : {"0.0.0.0:0", "[::]:0", "[::ffff:0.0.0.0]:0", "0:0"}) {
+    exposed.listen_address = address;
+    EXPECT_THAT(start_error(exposed), HasSubstr("Set tls with a trusted_ca")) << address;
+  }
+  const auto certificate = fixtures::make_certificate(directory / "tls", "IP:127.0.0.1");
+  exposed.tls = {.certificate = certificate.certificate, .key = certificate.key};
+  EXPECT_THAT(start_error(exposed), HasSubstr("Set tls.trusted_ca"));
+  EXPECT_FALSE(std::filesystem::exists(exposed.directory));
+
+  // No machine has this address, so these get past the check and open no port.
+  exposed.listen_address = "192.0.2.1:0";
+  exposed.tls = certificate;
+  EXPECT_THAT(start_error(exposed), HasSubstr("cannot listen on"));
+  exposed.tls.reset();
+  exposed.insecure = true;
+  EXPECT_THAT(start_error(exposed), HasSubstr("cannot listen on"));
+
+  exposed.insecure = false;
+  exposed.listen_address = "localhost:0";
+  EXPECT_EQ(start_error(exposed), "started");
+}
+
 TEST_F(Replicas, start_after_an_interrupted_first_start) {
   ASSERT_TRUE(ReplicaDirectory::open(directory / "1", {.cluster = 7, .member = 7}, {}));
   ASSERT_TRUE(std::filesystem::remove(directory / "1/replica"));

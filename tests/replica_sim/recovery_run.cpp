@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "member_sim/faults.h"
+#include "net/incarnations_file.h"
 #include "net/recovery_plan.h"
 #include "replica_sim/simulated_replicas.h"
 #include "storage/recovery.h"
@@ -198,6 +199,10 @@ class RecoveryRun {
     new_cluster_ = survivor.cluster = recovered.owner.cluster;
     survivor.initial = recovered.initial;
     survivor.disk = log_;
+    net::Incarnations known = net::read_incarnations(root_).value();
+    if (!known.find(net::Incarnations::origin)) fail(Guarantee::recovery, "There is no origin.");
+    known.set(survivor.incarnation_key(), dice_.number(0, UINT32_MAX));
+    survivor.known = std::make_shared<net::Incarnations>(std::move(known));
     cluster_.start(survivor);
     return true;
   }

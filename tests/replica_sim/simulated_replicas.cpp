@@ -61,6 +61,7 @@ class SimulatedReplicas::Store final : public net::StateMachine {
 
 void SimulatedReplicas::check_applied(std::uint64_t cluster, std::size_t position,
                                       std::string_view command) {
+  if (directories_swapped()) return;  // there may be two histories
   auto& [in_order, all] = applied_[cluster];
   if (position < in_order.size()) {
     if (in_order[position] == command) return;
@@ -225,8 +226,8 @@ void SimulatedReplicas::update_connections(Replica& replica) {
     replica.core->set_reachable(id, up);
     // The transport dials every peer and introduces itself, even if it has no frame to send.
     if (!up || peer == &replica || peer->connections[replica.id] == replica.incarnation) continue;
-    transmit(replica, *peer, {}, 0, [&replica, peer] {
-      if (peer->cluster != replica.cluster) return;
+    transmit(replica, *peer, {}, 0, [this, &replica, known = replica.known, peer] {
+      if (peer->cluster != replica.cluster || !admit(replica, known, *peer)) return;
       if (opens_connection(replica, *peer)) peer->core->introduce(replica.id, replica.url);
     });
   }
@@ -240,12 +241,14 @@ void SimulatedReplicas::send(Replica& from, net::ReplicaId to_id, const std::str
     return;
   }
   for (const Transit transit : draw_transits(1)) {
-    transmit(from, *to, transit, 0, [this, &from, cluster = from.cluster, to, frame] {
+    auto arrive = [this, &from, cluster = from.cluster, known = from.known, to, frame] {
       if (to->cluster != cluster) return receive_foreign(from, *to, frame);
+      if (!admit(from, known, *to)) return;
       if (opens_connection(from, *to)) to->core->introduce(from.id, from.url);
       if (to->core->receive(from.id, frame)) return;
       findings().fail(now(), Guarantee::driver_contract, from.name + " sent a malformed frame.");
-    });
+    };
+    transmit(from, *to, transit, 0, std::move(arrive));
   }
 }
 

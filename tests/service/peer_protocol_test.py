@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""raftd's peer port without TLS: handshakes, malformed frames, addresses, and members of a release
-that used gRPC between peers.
+"""raftd's peer port without TLS: handshakes, malformed frames, addresses, incarnations, and
+members of a release that used gRPC between peers.
 
     peer_protocol_test.py RAFTD [TEST]
 """
@@ -15,8 +15,9 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from pathlib import Path
 
-from cluster import PATIENCE, Cluster, Member, b64, free_ports, wait_until
+from cluster import PATIENCE, Cluster, Member, b64, free_ports, insist, wait_until
 from peer_client import PeerConnection, introduction
 
 try:
@@ -173,6 +174,56 @@ class MixedReleases(PeerPort):
         joiner.start()
         self.assertEqual(joiner.ended(), 1)
         self.assertIn(f"member add b --peer-urls={joiner.peer_url}", joiner.log())
+
+
+class Incarnations(PeerPort):
+    def swap_directory(self, member):
+        """Exchanges the member's directory with a spare one, which is missing at first."""
+        used, spare, aside = (Path(member.folder, member.name + suffix)
+                              for suffix in (".raft", ".spare", ".aside"))
+        used.rename(aside)
+        if spare.exists():
+            spare.rename(used)
+        aside.rename(spare)
+
+    def test_two_histories_keep_their_logs_and_reject_each_other(self):
+        cluster = self.cluster(3)
+        a, b, c = cluster.members
+
+        def run(members, *words):
+            for member in members:
+                self.start(member)
+            return insist(lambda: cluster.etcdctl(*words, at=members[0]))
+
+        run([a, b], "put", "history", "first")
+        cluster.stop()
+        self.swap_directory(b)
+        run([c, b], "put", "history", "second")  # c has met no member, so it cannot know
+
+        a.start()
+        self.assertEqual(b.ended(), 2)
+        self.assertRegex(b.log(), "has already been bootstrapped.*stop and replace a")
+        for member in (a, c):
+            member.wait_until_it_says("another history, in which b ran with another data directory")
+        cluster.stop()
+
+        self.assertEqual(run([c, b], "get", "history", "--print-value-only"), "second")
+        cluster.stop()
+        self.swap_directory(b)
+        self.assertEqual(run([a, b], "get", "history", "--print-value-only"), "first")
+
+    def test_a_member_knows_the_directories_that_its_peers_have_met(self):
+        cluster = self.cluster(3)
+        a, b, c = cluster.members
+        for first, second in ((a, b), (a, c)):
+            self.start(first)
+            self.start(second)
+            insist(lambda at=second: cluster.etcdctl("put", "key", "value", at=at))
+            cluster.stop()
+        self.swap_directory(b)
+        self.start(c)
+        b.start()
+        self.assertEqual(b.ended(), 2)
 
 
 if __name__ == "__main__":

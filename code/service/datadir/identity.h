@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 
+#include "coordination/incarnations.h"
 #include "core/vocabulary.h"
 #include "service/base/addresses.h"
 #include "storage/file_disk.h"
@@ -29,6 +30,7 @@ struct Identity {
   const AddressBook::Entry& mine() const { return *book.find(me); }
   /// As it is called on its disk.
   storage::LogOwner owner() const { return {book.cluster(), mine().id}; }
+  coordination::Incarnations::Member incarnation_key() const { return {me, mine().id}; }
 };
 
 /// As the file has it: checksum:u32 cluster:u64 seat:u8 founder:u8 earlier_logs:u32 roster

@@ -12,6 +12,7 @@
 #include "service/metrics/peer_metrics.h"
 #include "service/peer/peer_access.h"
 #include "service/peer/peer_tls.h"
+#include "text/readable.h"
 #include "wire/datagram.h"
 
 namespace raft::service {
@@ -20,6 +21,9 @@ namespace {
 constexpr const char* wrong_port_hint =
     "this is raftd's peer port. Connect clients to the client port (--listen-client-urls, 2379 by "
     "default). If a member logs this error, ";
+
+constexpr const char* started_with_another_directory =
+    "it was started with another data directory than before, and is stopping";
 
 // The number in a ping for the metrics is this mark plus the time at which it was sent. The
 // member's own pings have smaller numbers (coordination/peer_probe.h).
@@ -48,11 +52,12 @@ int max_peer_descriptor() {
 
 std::expected<std::unique_ptr<PeerNetwork>, std::string> PeerNetwork::start(
     const Settings& settings, net::EventLoop& loop, member::Member& self,
-    Incarnations& incarnations, Recorder& recorder) {
+    net::IncarnationsFile& incarnations, Recorder& recorder) {
   auto tls = make_peer_tls(settings.tls);
   if (!tls) return std::unexpected(tls.error());
   net::TransportOptions options{.cluster = self.status().cluster,
                                 .self = self.status().member,
+                                .versions = {.max = net::incarnations_version},
                                 .tls = *std::move(tls),
                                 .max_frame_bytes = max_peer_frame_bytes(settings.max_request_bytes),
                                 .max_descriptor = max_peer_descriptor(),
@@ -68,12 +73,14 @@ std::expected<std::unique_ptr<PeerNetwork>, std::string> PeerNetwork::start(
                       address, port.error()));
     }
   }
+  network->transport_.set_incarnations(incarnations.known().encode());
   network->update_peers();
   return network;
 }
 
 PeerNetwork::PeerNetwork(net::EventLoop& loop, net::TransportOptions options, member::Member& self,
-                         Incarnations& incarnations, Recorder& recorder, const Settings& settings)
+                         net::IncarnationsFile& incarnations, Recorder& recorder,
+                         const Settings& settings)
     : self_(self),
       incarnations_(incarnations),
       recorder_(recorder),
@@ -102,7 +109,7 @@ net::PeerTransport::Handlers PeerNetwork::handlers() {
     receive_reply(id, bytes);
   };
   handlers.on_outbound_failure = [this](std::uint64_t id, const net::Failure& failure) {
-    if (failure.reason == already_bootstrapped) rejected_as_bootstrapped_ = true;
+    if (failure.reason == already_bootstrapped) note_replaced(id);
     if (metrics_ != nullptr) {
       metrics_->set_connected(id, false);
       metrics_->send_failed(id);
@@ -120,7 +127,8 @@ void PeerNetwork::update_peers() {
   net::PeerTransport::Peers peers;
   for (const AddressBook::Entry& entry : self_.book().members()) {
     if (entry.id == owner_.member) {
-      transport_.set_hello_payload(encode_greeting(Introduction{entry, incarnations_.mine()}));
+      const Introduction introduction{entry, incarnations_.own_number()};
+      transport_.set_hello_payload(encode_greeting(introduction));
     } else if (const auto urls = self_.urls_of(entry); !urls.empty()) {
       peers.emplace(entry.id, dial_addresses(urls, tls_));
       if (!tls_.used()) log_.dialing_without_certificate(entry);
@@ -168,10 +176,54 @@ std::expected<net::Access, std::string> PeerNetwork::admit(const net::Inbound& c
     self_.receive(hello.sender, member::MembershipQuery{peer->member.seat.value});
     return *access;
   }
-  const auto admitted = incarnations_.admit(peer->member.seat, {hello.sender, peer->incarnation});
+  const auto admitted = check_incarnations(connection, *peer);
   if (!admitted) return std::unexpected(admitted.error());
   self_.introduce(peer->member);
   return *access;
+}
+
+std::expected<void, std::string> PeerNetwork::check_incarnations(const net::Inbound& connection,
+                                                                 const Introduction& peer) {
+  using net::Incarnations;
+  if (stop_reason_) return std::unexpected(started_with_another_directory);
+  const Incarnations::Member sender{peer.member.seat, peer.member.id};
+  // A member of release 0.8 sends only its own number.
+  auto theirs =
+      connection.incarnations ? Incarnations::decode(*connection.incarnations) : Incarnations{};
+  if (!theirs) return std::unexpected("malformed introduction");
+  if (peer.incarnation != 0) theirs->set(sender, peer.incarnation);
+  const auto admitted = incarnations_.admit(sender, *theirs);
+  if (admitted) {
+    transport_.set_incarnations(incarnations_.known().encode());
+    return {};
+  }
+  const auto& [conflict, disk_error] = admitted.error();
+  if (!conflict) return std::unexpected(disk_error);
+  switch (conflict->kind) {
+    case Incarnations::Conflict::Kind::peer_replaced:
+      return std::unexpected(already_bootstrapped);
+    case Incarnations::Conflict::Kind::self_replaced:
+      note_replaced(sender.id);
+      return std::unexpected(started_with_another_directory);
+    case Incarnations::Conflict::Kind::two_histories:
+      break;
+  }
+  return std::unexpected(fmt::format(
+      "it has another history, in which {} ran with another data directory. Both keep their logs. "
+      "Choose one history, and replace the members that have the other",
+      name_of(conflict->member.id)));
+}
+
+void PeerNetwork::note_replaced(std::uint64_t witness) {
+  if (stop_reason_) return;
+  stop_reason_ = fmt::format("{}. If the directory is the right one, stop and replace {}",
+                             already_bootstrapped, name_of(witness));
+}
+
+std::string PeerNetwork::name_of(std::uint64_t id) const {
+  const auto* const entry = self_.book().find(id);
+  if (entry == nullptr || entry->name.empty()) return fmt::format("member {:x}", id);
+  return readable(entry->name);
 }
 
 void PeerNetwork::receive(const net::Inbound& connection, std::string_view bytes) {

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <expected>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -14,8 +15,8 @@
 
 #include "member/member.h"
 #include "net/event_loop.h"
+#include "net/incarnations_file.h"
 #include "net/peer_transport.h"
-#include "service/datadir/incarnations.h"
 #include "service/peer/join_handler.h"
 #include "service/peer/peer_log.h"
 #include "service/peer/peer_protocol.h"
@@ -38,27 +39,29 @@ class PeerNetwork {
   };
 
   /// Returns an error if a port is in use or the certificates cannot be loaded.
-  static std::expected<std::unique_ptr<PeerNetwork>, std::string> start(const Settings& settings,
-                                                                        net::EventLoop& loop,
-                                                                        member::Member& self,
-                                                                        Incarnations& incarnations,
-                                                                        Recorder& recorder);
+  static std::expected<std::unique_ptr<PeerNetwork>, std::string> start(
+      const Settings& settings, net::EventLoop& loop, member::Member& self,
+      net::IncarnationsFile& incarnations, Recorder& recorder);
 
   /// Call it once per turn. Handles and clears `peers_changed`, `raft_messages` and
   /// `peer_messages`, and writes the sockets.
   void send(member::Outputs& outputs);
   /// Call it on each tick. With metrics, it pings the peers once a second.
   void tick();
-  /// Whether a peer knows this member with another data directory. The member must then stop.
-  bool rejected_as_bootstrapped() const { return rejected_as_bootstrapped_; }
+  /// Set once a peer turns out to know this member with another data directory. It must then stop.
+  const std::optional<std::string>& stop_reason() const { return stop_reason_; }
 
  private:
   PeerNetwork(net::EventLoop& loop, net::TransportOptions options, member::Member& self,
-              Incarnations& incarnations, Recorder& recorder, const Settings& settings);
+              net::IncarnationsFile& incarnations, Recorder& recorder, const Settings& settings);
 
   net::PeerTransport::Handlers handlers();
   void update_peers();
   std::expected<net::Access, std::string> admit(const net::Inbound& connection);
+  std::expected<void, std::string> check_incarnations(const net::Inbound& connection,
+                                                      const Introduction& peer);
+  void note_replaced(std::uint64_t witness);
+  std::string name_of(std::uint64_t id) const;
   void receive(const net::Inbound& connection, std::string_view bytes);
   void receive_datagram(const net::Inbound& connection, const TracedDatagram& traced);
   bool record_round_trip(std::uint64_t peer, const member::PeerMessage& message);
@@ -68,7 +71,7 @@ class PeerNetwork {
   void close(const net::Inbound& connection, std::string reason);
 
   member::Member& self_;
-  Incarnations& incarnations_;
+  net::IncarnationsFile& incarnations_;
   Recorder& recorder_;
   PeerMetrics* metrics_;
   TlsFiles tls_;
@@ -79,7 +82,7 @@ class PeerNetwork {
   JoinHandler joins_;
   /// The sender and connection of each MembershipQuery in this turn.
   std::vector<std::pair<std::uint64_t, net::ConnectionId>> queries_;
-  bool rejected_as_bootstrapped_ = false;
+  std::optional<std::string> stop_reason_;
 };
 
 }  // namespace raft::service

@@ -47,9 +47,9 @@ std::expected<std::unique_ptr<Runtime>, std::string> Runtime::start(
   if (!identity) return std::unexpected(settings.directory + ": " + identity.error());
   auto member = recover_member(settings, *identity);
   if (!member) return std::unexpected(member.error());
-  auto incarnations = Incarnations::open(*identity, *std::move(directory));
+  auto incarnations = open_incarnations(*identity, *std::move(directory));
   if (!incarnations) return std::unexpected(settings.directory + ": " + incarnations.error());
-  const auto recorded = update_inventory(settings.directory, incarnations->directory());
+  const auto recorded = update_inventory(settings.directory, incarnations->root());
   if (!recorded) return std::unexpected(recorded.error());
   // That has just created the manifest of a new log, so the first recovery's plan is out of date.
   if ((*member)->log_is_new()) member = recover_member(settings, *identity);
@@ -87,7 +87,7 @@ std::expected<std::unique_ptr<Runtime>, std::string> Runtime::start(
 }
 
 Runtime::Runtime(const MemberSettings& settings, std::unique_ptr<member::Member> member,
-                 Incarnations incarnations, FailureHandler on_failure)
+                 net::IncarnationsFile incarnations, FailureHandler on_failure)
     : directory_(settings.directory),
       tokens_(settings.logins.web_tokens),
       incarnations_(std::move(incarnations)),
@@ -106,7 +106,7 @@ Runtime::~Runtime() {
   // Recording where the log ends lets the next start notice an older copy of its whole directory.
   const auto failed = member_->failure();
   if (failed && !failed->permanent) return;
-  const auto recorded = update_inventory(directory_, incarnations_.directory());
+  const auto recorded = update_inventory(directory_, incarnations_.root());
   if (!recorded) log_line(Gravity::warning, recorded.error());
 }
 
@@ -152,7 +152,7 @@ void Runtime::record_sync(const std::string& file, std::chrono::nanoseconds dura
 }
 
 std::optional<member::Failure> Runtime::failure() const {
-  if (peers_->rejected_as_bootstrapped()) return member::Failure{already_bootstrapped, true};
+  if (const auto& reason = peers_->stop_reason()) return member::Failure{*reason, true};
   return member_->failure();
 }
 

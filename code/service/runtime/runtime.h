@@ -17,9 +17,9 @@
 #include "member/member.h"
 #include "net/disk_thread.h"
 #include "net/event_loop.h"
+#include "net/incarnations_file.h"
 #include "service/auth/tokens.h"
 #include "service/base/throttled_warning.h"
-#include "service/datadir/incarnations.h"
 #include "service/datadir/member_settings.h"
 #include "service/peer/peer_network.h"
 #include "service/tracing/recorder.h"
@@ -70,7 +70,7 @@ class Runtime {
 
  private:
   Runtime(const MemberSettings& settings, std::unique_ptr<member::Member> member,
-          Incarnations incarnations, FailureHandler on_failure);
+          net::IncarnationsFile incarnations, FailureHandler on_failure);
 
   void tick();
   bool turn();
@@ -84,7 +84,7 @@ class Runtime {
   net::EventLoop jobs_;  // a thread for large reads and hashes
   std::string directory_;
   Tokens tokens_;
-  Incarnations incarnations_;
+  net::IncarnationsFile incarnations_;
   Recorder recorder_;
   std::unique_ptr<member::Member> member_;
   std::unique_ptr<PeerNetwork> peers_;
