@@ -9,7 +9,6 @@ import os
 import re
 import shutil
 import socket
-import ssl
 import subprocess
 import sys
 import tempfile
@@ -108,8 +107,8 @@ class Libcxx(HostTest):
             self.assertEqual(process.stdout.readline(), b"exiting\n")
             host, _, port = address.partition(":")
             with socket.create_connection((host, int(port)), TIMEOUT) as peer:
-                with self.assertRaises((ssl.SSLEOFError, ConnectionError)):
-                    ssl.create_default_context().wrap_socket(peer, server_hostname=host)
+                peer.sendall(b"\x16\x03\x01")  # the beginning of a TLS handshake
+                self.assertEqual(peer.recv(1), b"")
         self.assertEqual(process.returncode, 0)
 
     def test_the_library_uses_libcxx(self) -> None:
