@@ -39,7 +39,6 @@ bool Incarnations::differs(Member member, const Incarnations& theirs) const {
 std::optional<Incarnations::Conflict> Incarnations::find_conflict(
     Member self, Member peer, const Incarnations& theirs) const {
   using Kind = Conflict::Kind;
-  if (differs(origin, theirs)) return Conflict{Kind::two_histories, origin};
   if (differs(self, theirs)) {
     return Conflict{knows_peers(self) ? Kind::two_histories : Kind::self_replaced, self};
   }

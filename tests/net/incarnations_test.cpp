@@ -50,6 +50,9 @@ TEST(Incarnations, stop_the_one_server_whose_directory_differs) {
             std::pair(Kind::peer_replaced, std::uint64_t{2}));
   EXPECT_EQ(conflict(numbers({{0, 5}, {1, 11}}), numbers({{1, 10}, {2, 20}})),
             std::pair(Kind::self_replaced, std::uint64_t{1}));
+  // The survivor of a recovery starts in an empty directory, and founds a cluster alone.
+  EXPECT_EQ(conflict(numbers({{0, 5}, {1, 11}}), numbers({{0, 6}, {1, 10}, {2, 20}})),
+            std::pair(Kind::self_replaced, std::uint64_t{1}));
 }
 
 TEST(Incarnations, stop_neither_side_of_two_histories) {

@@ -6,6 +6,7 @@ members of a release that used gRPC between peers.
 """
 
 import contextlib
+import json
 import os
 import random
 import signal
@@ -211,6 +212,23 @@ class Incarnations(PeerPort):
         cluster.stop()
         self.swap_directory(b)
         self.assertEqual(run([a, b], "get", "history", "--print-value-only"), "first")
+
+    def test_a_rejected_member_acknowledges_no_write_while_it_stops(self):
+        cluster = self.cluster(1)
+        founder = self.start(cluster.members[0])
+        cluster.add("b").start()
+        wait_until(lambda: cluster.list().get("b", [""])[-1] == "false")  # it is no learner
+        founder.stop(signal.SIGKILL)
+        self.swap_directory(founder)
+        # Alone, it elects itself during the two seconds for which a shutdown waits for requests.
+        cluster.members[1].process.send_signal(signal.SIGSTOP)
+        founder.start()
+        wait_until(lambda: "serving HTTP" in founder.log()[founder.before:])
+        connection = founder.connection()
+        connection.request("POST", "/v3/kv/put", json.dumps({"key": b64("k")}))
+        cluster.members[1].process.send_signal(signal.SIGCONT)
+        self.assertEqual(connection.getresponse().status, 503)
+        self.assertEqual(founder.ended(), 2)
 
     def test_a_member_knows_the_directories_that_its_peers_have_met(self):
         cluster = self.cluster(3)

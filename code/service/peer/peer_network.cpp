@@ -284,6 +284,7 @@ void PeerNetwork::close(const net::Inbound& connection, std::string reason) {
 
 void PeerNetwork::send(member::Outputs& outputs) {
   if (std::exchange(outputs.peers_changed, false)) update_peers();
+  if (stop_reason_) transport_.set_peers({});
   for (Message& message : outputs.raft_messages) {
     const Stamp stamp = recorder_.sent(message);
     const std::uint64_t receiver = message.to_member.value;

@@ -124,6 +124,8 @@ void Runtime::tick() {
 }
 
 bool Runtime::turn() {
+  // A graceful shutdown would still acknowledge writes into the wrong directory.
+  if (peers_->stop_reason()) member_->stop_serving();
   member::Outputs& out = member_->proceed(read_clocks());
   disk_->ask(std::exchange(out.disk, {}));
   peers_->send(out);
