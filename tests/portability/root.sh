@@ -29,7 +29,7 @@ create_root() {
 # copy_sources DIRECTORY: copies the files that Git tracks in the current directory.
 copy_sources() {
   mkdir -p "$1"
-  git ls-files -z | tar --null --files-from=- --create | tar --extract --directory "$1"
+  git ls-files -z -- . ':!my/' | tar --null --files-from=- --create | tar --extract --directory "$1"
 }
 
 # run_in_root ROOT DIRECTORY [NAME=VALUE...] COMMAND...: runs COMMAND as root with a minimal
