@@ -191,7 +191,8 @@ class OneMember(Checks):
             forced = raftd(self.member, *self.member.command[1:], "--force-new-cluster")
             self.assertEqual(forced.returncode, 1)
             self.assertIn("is missing", forced.stderr)
-            restored = raftd(self.member, "snapshot", "restore", backup, "--name", "a")
+            restored = raftd(self.member, "snapshot", "restore", backup, "--name", "a",
+                             "--bump-revision", "0")
             self.assertIn("already contains a member's data", restored.stderr)
             self.assertEqual(contents(self.directory), before)
 
@@ -208,7 +209,7 @@ class NewBeginnings(Checks):
         (self.directory / "log" / FIRST).unlink()
         self.assert_rejected(self.member, f"{FIRST}: this segment is missing")
         self.directory.rename(self.directory.with_name("damaged"))
-        raftd(self.member, "snapshot", "restore", "backup", "--name", "a")
+        raftd(self.member, "snapshot", "restore", "backup", "--name", "a", "--bump-revision", "0")
         (snapshot,) = self.directory.glob("log/*.snapshot")
         aside = snapshot.rename(self.directory.with_name("aside"))
         self.assert_rejected(self.member, f"{snapshot.name}: this snapshot is missing")

@@ -24,6 +24,7 @@ class Outcome:
 
     errors: str  # its standard error
     acknowledged: bool = False  # whether it reported success
+    elsewhere: str = ""  # its effects outside the folder
 
 
 @dataclass(frozen=True)
@@ -88,7 +89,9 @@ class FailingCalls:
                            if result == "done" and not call.startswith(HARMLESS)]
                 with self.test.subTest(f"{fault} at call {number}: {failed[0]}"):
                     self.check_message(fault, outcome, is_original)
-                    if (key := (outcome.acknowledged, *changes)) not in checked:
+                    # A check may expect less of the first call, which must not excuse later ones.
+                    key = (number == 1, outcome.acknowledged, outcome.elsewhere, *changes)
+                    if key not in checked:
                         checked.add(key)
                         is_original = False
                         check(Injection(fault, number), outcome)

@@ -28,6 +28,7 @@
 #include "service/datadir/data_directory.h"
 #include "service/datadir/directories.h"
 #include "service/datadir/new_beginning.h"
+#include "service/datadir/restore_marker.h"
 #include "service/datadir/revision_bump.h"
 #include "storage/file_disk.h"
 #include "text/parse_integer.h"
@@ -151,23 +152,18 @@ std::expected<Identity, std::string> identity_of(NewMember told, const Backup& b
 }
 
 Done restore(const std::string& file, NewMember told) {
+  if (told.directory.empty()) told.directory = told.name + ".raft";
+  // This comes first, so that no later error leaves a directory that starts as a new member.
+  auto disk = begin_restore(told.directory);
+  if (!disk) return std::unexpected(disk.error());
   auto backup = read_backup(file);
   if (!backup) return std::unexpected(backup.error());
   if (auto bumped = bump_revision(backup->state, told.bump); !bumped) return bumped;
   const auto identity = identity_of(told, *backup);
   if (!identity) return std::unexpected(identity.error());
-  if (told.directory.empty()) told.directory = told.name + ".raft";
-  auto disk = open_data_directory(told.directory);
-  if (!disk) return std::unexpected(disk.error());
-  const auto known = contains_member(told.directory, *disk);
-  if (!known) return std::unexpected(known.error());
-  if (*known) {
-    return std::unexpected(
-        fmt::format("{} already contains a member's data. Move it away, or use another --data-dir.",
-                    told.directory));
-  }
   if (auto begun = begin_log_with(backup->state, *identity, told.directory); !begun) return begun;
   if (auto kept = write_identity(*identity, *disk); !kept) return kept;
+  if (auto finished = finish_restore(*disk); !finished) return finished;
   if (auto recorded = update_inventory(told.directory, *disk); !recorded) return recorded;
   fmt::print("Restored member {} into {}, at revision {}.\n", told.name, told.directory,
              backup->state.store().revision());

@@ -1,12 +1,13 @@
 #include "service/datadir/backup.h"
 
+#include <fcntl.h>
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
-#include <fstream>
 #include <string_view>
 #include <system_error>
 #include <utility>
@@ -15,6 +16,7 @@
 #include "service/datadir/migration_hint.h"
 #include "storage/disk.h"
 #include "storage/encoding.h"
+#include "storage/file_disk.h"
 
 namespace raft::service {
 namespace {
@@ -55,6 +57,20 @@ std::expected<std::uint64_t, std::string> state_size(std::string_view header) {
   return in.u64();
 }
 
+// Returns fewer bytes at the end of the file. An I/O error sets `error`, and ends all reading.
+std::string read_up_to(int file, std::uint64_t size, std::error_code& error) {
+  std::string bytes(size, '\0');
+  std::size_t filled = 0;
+  while (filled < size && !error) {
+    const ssize_t got = ::read(file, bytes.data() + filled, size - filled);
+    if (got == 0) break;
+    if (got > 0) filled += static_cast<std::size_t>(got);
+    if (got < 0 && errno != EINTR) error.assign(errno, std::generic_category());
+  }
+  bytes.resize(filled);
+  return bytes;
+}
+
 }  // namespace
 
 BackupBytes::BackupBytes(const security::GuardedStore& state)
@@ -73,16 +89,13 @@ std::string BackupBytes::next(std::uint64_t about) {
 std::expected<Backup, std::string> read_backup(const std::string& file) {
   std::error_code error;
   Backup backup{.bytes = std::filesystem::file_size(file, error)};
-  std::ifstream in(file, std::ios::binary);
-  if (error || !in) return unusable(file, error ? error.message() : std::strerror(errno));
-  const auto read = [&](std::uint64_t size) {
-    std::string bytes(size, '\0');
-    in.read(bytes.data(), static_cast<std::streamsize>(size));
-    bytes.resize(static_cast<std::size_t>(in.gcount()));
-    return bytes;
-  };
+  if (error) return unusable(file, error.message());
+  const storage::Descriptor in(::open(file.c_str(), O_RDONLY | O_CLOEXEC));
+  if (!in.open()) return unusable(file, std::strerror(errno));
+  const auto read = [&](std::uint64_t size) { return read_up_to(in.number(), size, error); };
   Sha256 digest;
   const std::string header = read(header_size);
+  if (error) return unusable(file, error.message());
   digest.add(header);
   const auto size = state_size(header);
   if (!size) return unusable(file, size.error());
@@ -91,15 +104,18 @@ std::expected<Backup, std::string> read_backup(const std::string& file) {
     return unusable(file, "this backup is truncated. Copy it again, or use another backup.");
   }
   RestoringOf<security::GuardedStore> state;
-  for (std::uint64_t left = *size; left > 0 && in;) {
+  for (std::uint64_t left = *size; left > 0;) {
     const std::string piece = read(std::min(left, bytes_per_read));
+    if (piece.empty()) break;
     digest.add(piece);
     state.add(piece);
     left -= piece.size();
   }
   digest.add(read(zeros));
   backup.digest = digest.digest();
-  if (read(Sha256::size) != backup.digest) {
+  const std::string stored_digest = read(Sha256::size);
+  if (error) return unusable(file, error.message());
+  if (stored_digest != backup.digest) {
     return unusable(
         file, "this backup is corrupt (checksum mismatch). Copy it again, or use another backup.");
   }

@@ -1,22 +1,26 @@
 #include "service/datadir/data_directory.h"
 
+#include <algorithm>
 #include <cstdint>
-#include <filesystem>
 #include <string_view>
-#include <system_error>
 #include <utility>
 
+#include "net/incarnations_file.h"
 #include "net/log_inventory.h"
+#include "net/marker_file.h"
 #include "service/datadir/directories.h"
-#include "service/datadir/incarnations.h"
-#include "service/datadir/inventory.h"
 #include "service/datadir/migration_hint.h"
+#include "service/datadir/restore_marker.h"
 #include "service/datadir/small_file.h"
+#include "storage/snapshot_file.h"
 
 namespace raft::service {
 namespace {
 
+using net::incarnations_file;
+using net::inventory_file;
 using net::LogDirectory;
+using Inventory = net::LogInventory;
 using Mismatch = net::FileMismatch;
 
 // "log", "log-2", ...
@@ -26,13 +30,14 @@ bool is_log_directory(std::string_view name) {
   return name.find_first_not_of("0123456789", prefix.size()) == std::string_view::npos;
 }
 
-// The last name catches a path that points at etcd's subdirectory `member`.
-bool is_etcd_directory(const std::string& path) {
-  std::error_code ignored;
-  for (const char* name : {"/member/wal", "/member/snap", "/snap/db"}) {
-    if (std::filesystem::exists(path + name, ignored)) return true;
-  }
-  return false;
+std::expected<bool, std::string> has_later_snapshot(const std::string& log) {
+  const auto disk = storage::FileDisk::open_to_read(log);
+  if (!disk) return std::unexpected(disk.error().text);
+  const auto names = disk->list();
+  if (!names) return std::unexpected(names.error().text);
+  return std::ranges::any_of(*names, [](const std::string& name) {
+    return storage::snapshot_index(name) > LogIndex{1};
+  });
 }
 
 enum class Usage : std::uint8_t { unused, interrupted_restore, member };
@@ -48,10 +53,19 @@ std::expected<Usage, std::string> usage_of(const std::string& path, const storag
     if (!is_log_directory(name)) continue;
     const auto log = net::inspect_log(path, disk, name);
     if (!log) return std::unexpected(log.error());
-    if (log->has_segments) return Usage::member;
+    // A restore writes only the directory `log`, and its snapshot has index 1.
+    if (log->was_written() || (!log->empty && name != "log")) return Usage::member;
+    const auto later = has_later_snapshot(path + "/" + name);
+    if (!later) return std::unexpected(later.error());
+    if (*later) return Usage::member;
     if (!log->empty) usage = Usage::interrupted_restore;
   }
-  if (!is_etcd_directory(path)) return usage;
+  if (auto checked = net::check_not_a_log(path, disk); !checked) {
+    return std::unexpected(checked.error());
+  }
+  const auto is_etcds = is_etcd_directory(path);
+  if (!is_etcds) return std::unexpected(is_etcds.error());
+  if (!*is_etcds) return usage;
   return std::unexpected(path + " is an etcd data directory, which raftd cannot read.\n" +
                          "Use another --data-dir. " + migration_hint);
 }
@@ -59,7 +73,7 @@ std::expected<Usage, std::string> usage_of(const std::string& path, const storag
 // Everything that the checks compare.
 struct DirectoryContents {
   Identity identity = {};
-  Incarnations::Known incarnations = {};  // empty: there is no such file
+  net::Incarnations incarnations = {};  // empty: there is no such file
   std::optional<Inventory> inventory = {};
   LogDirectory log = {};
 };
@@ -70,7 +84,8 @@ std::optional<Mismatch> check_without_inventory(const DirectoryContents& found) 
   if (found.log.has_segments && found.incarnations.empty()) {
     return Mismatch{incarnations_file, "this file is missing"};
   }
-  const bool had_log = found.incarnations.size() > 1 || found.identity.earlier_logs > 0;
+  const bool had_log = found.incarnations.knows_peers(found.identity.incarnation_key()) ||
+                       found.identity.earlier_logs > 0;
   if (had_log && !found.log.exists) return Mismatch{found.log.name, "this directory is missing"};
   return std::nullopt;
 }
@@ -90,26 +105,10 @@ std::optional<Mismatch> check_identity(const DirectoryContents& found, const Inv
   return std::nullopt;
 }
 
-// An entry leaves the inventory before it leaves the file, and is replaced only by that of a
-// member with a higher ID.
-std::optional<Mismatch> check_incarnations(const Incarnations::Known& known,
-                                           const Inventory& inventory) {
-  for (const auto& [seat, recorded] : inventory.incarnations) {
-    const auto now = known.find(seat);
-    if (now != known.end() &&
-        (now->second.member > recorded.member || now->second.number == recorded.number)) {
-      continue;
-    }
-    return Mismatch{incarnations_file, known.empty() ? "this file is missing or empty"
-                                                     : "this file is older than 'inventory'"};
-  }
-  return std::nullopt;
-}
-
 std::optional<Mismatch> find_mismatch(const DirectoryContents& found) {
   if (!found.inventory) return check_without_inventory(found);
   if (auto mismatch = check_identity(found, *found.inventory)) return mismatch;
-  if (auto mismatch = check_incarnations(found.incarnations, *found.inventory)) return mismatch;
+  if (auto older = net::check_incarnations(found.incarnations, *found.inventory)) return older;
   // After --force-new-cluster, the inventory still describes the previous log.
   if (found.identity.earlier_logs != found.inventory->earlier_logs) {
     return net::check_log(found.log, 0, 0);
@@ -129,16 +128,19 @@ std::expected<std::optional<DirectoryContents>, std::string> read_and_check(
   if (!identity) {
     const auto usage = usage_of(path, disk);
     if (!usage) return std::unexpected(usage.error());
-    if (*usage == Usage::unused) return std::nullopt;
     if (*usage == Usage::member) return reject(path, {"identity", "this file is missing"});
+    if (auto checked = check_no_restore_began(path); !checked) {
+      return std::unexpected(checked.error());
+    }
+    if (*usage == Usage::unused) return std::nullopt;
     return std::unexpected(path +
                            "/identity: this file is missing, and the log has no segment\nNothing "
                            "was changed. If 'raftd snapshot restore' was interrupted, repeat it.");
   }
   // The inventory is written last, so reading it first is safe while the member runs.
-  auto inventory = read_inventory(disk);
+  auto inventory = net::read_log_inventory(disk);
   if (!inventory) return std::unexpected(path + ": " + inventory.error());
-  auto known = Incarnations::read(disk);
+  auto known = net::read_incarnations(disk);
   if (!known) return std::unexpected(path + ": " + known.error());
   auto log = net::inspect_log(path, disk, identity->log_folder());
   if (!log) return std::unexpected(log.error());
@@ -182,12 +184,37 @@ std::expected<void, std::string> update_inventory(const std::string& path,
     return synced;
   }
   if (auto synced = perform_all({storage::SyncDirectory{}}, disk); !synced) return synced;
-  return write_inventory({.owner = found->identity.owner(),
-                          .earlier_logs = found->identity.earlier_logs,
-                          .segment = found->log.synced().segment,
-                          .offset = found->log.synced().offset,
-                          .incarnations = found->incarnations},
-                         disk);
+  return net::write_log_inventory({.owner = found->identity.owner(),
+                                   .earlier_logs = found->identity.earlier_logs,
+                                   .segment = found->log.synced().segment,
+                                   .offset = found->log.synced().offset,
+                                   .incarnations = found->incarnations.encode()},
+                                  disk);
+}
+
+std::expected<net::IncarnationsFile, std::string> open_incarnations(const Identity& identity,
+                                                                    storage::FileDisk disk) {
+  const auto names = disk.list();
+  if (!names) return std::unexpected(names.error().text);
+  // --force-new-cluster may have been interrupted just after it replaced the identity.
+  const auto inventory = net::read_log_inventory(disk);
+  if (!inventory) return std::unexpected(inventory.error());
+  if (*inventory && (*inventory)->earlier_logs != identity.earlier_logs) {
+    const auto forgotten = net::forget_peers(identity.incarnation_key(), disk);
+    if (!forgotten) return std::unexpected(forgotten.error());
+  }
+  const bool new_log = std::ranges::count(*names, identity.log_folder()) == 0;
+  return net::IncarnationsFile::open({.self = identity.incarnation_key(), .new_log = new_log},
+                                     std::move(disk));
+}
+
+// The last name catches a path that points at etcd's subdirectory `member`.
+std::expected<bool, std::string> is_etcd_directory(const std::string& path) {
+  for (const char* name : {"/member/wal", "/member/snap", "/snap/db"}) {
+    const auto found = net::file_exists(path + name);
+    if (!found || *found) return found;
+  }
+  return false;
 }
 
 std::expected<bool, std::string> contains_member(const std::string& path,

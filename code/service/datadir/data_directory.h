@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 
+#include "net/incarnations_file.h"
 #include "service/datadir/identity.h"
 #include "storage/file_disk.h"
 
@@ -28,6 +29,13 @@ std::expected<std::optional<Identity>, std::string> check_data_directory(
 /// Runs the same check, then records the current state in the inventory. Creates the log's
 /// directory and manifest if the log is new. Nothing else may have the log open for writing.
 std::expected<void, std::string> update_inventory(const std::string& path, storage::FileDisk& disk);
+
+/// Takes over the directory's lock. Call it before update_inventory() creates the log.
+std::expected<net::IncarnationsFile, std::string> open_incarnations(const Identity& identity,
+                                                                    storage::FileDisk disk);
+
+/// Whether the directory has etcd's files.
+std::expected<bool, std::string> is_etcd_directory(const std::string& path);
 
 /// Whether a member has written anything here that a restore from a backup would destroy.
 /// Fails if the directory is etcd's.

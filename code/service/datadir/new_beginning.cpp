@@ -9,9 +9,10 @@
 #include <vector>
 
 #include "membership/configuration.h"
+#include "net/incarnations_file.h"
+#include "net/marker_file.h"
 #include "security/guarded_image.h"
 #include "service/datadir/data_directory.h"
-#include "service/datadir/incarnations.h"
 #include "service/datadir/revision_bump.h"
 #include "service/datadir/small_file.h"
 #include "storage/file_disk.h"
@@ -39,6 +40,11 @@ Snapshot first_snapshot(const AddressBook& members, std::uint64_t size) {
           .members_since = {1},
           .members = encode(all_vote(members)),
           .size = size};
+}
+
+bool is_written_by_begin_log(const std::string& name) {
+  return name == storage::unfinished_snapshot || name == storage::snapshot_name(LogIndex{1}) ||
+         name == storage::unfinished_manifest || name == storage::manifest_file;
 }
 
 struct Remains {
@@ -86,7 +92,15 @@ std::expected<void, std::string> begin_log_with(const security::GuardedStore& st
   const auto left_over = disk->list();
   if (!left_over) return std::unexpected(left_over.error().text);
   std::vector<storage::DiskWork> works;
-  for (const std::string& name : *left_over) works.push_back(storage::Remove{name});
+  for (const std::string& name : *left_over) {
+    if (!is_written_by_begin_log(name)) {
+      return std::unexpected(fmt::format(
+          "{}/{} already contains the file {}, so a new log cannot begin there. Check that this is "
+          "the right data directory. If it is, move that subdirectory away.",
+          directory, member.log_folder(), name));
+    }
+    works.push_back(storage::Remove{name});
+  }
   writer.begin(works);
   while (image.size() > 0) {
     writer.add(image.next(bytes_per_write), works);
@@ -102,14 +116,16 @@ std::expected<void, std::string> begin_log_with(const security::GuardedStore& st
 // The old log stays where it is. What counts is the identity, which changes all at once.
 std::expected<LeftBehind, std::string> leave_lost_cluster(const MemberSettings& settings,
                                                           std::optional<store::Revision> bump) {
+  const std::unexpected no_member(fmt::format(
+      "--force-new-cluster: {} contains no member data. Check --data-dir.", settings.directory));
+  const auto exists = net::file_exists(settings.directory);
+  if (!exists) return std::unexpected(exists.error());
+  if (!*exists) return no_member;
   auto disk = storage::FileDisk::open(settings.directory);
   if (!disk) return std::unexpected(disk.error().text);
   auto before = check_data_directory(settings.directory, *disk);
   if (!before) return std::unexpected(before.error());
-  if (!*before) {
-    return std::unexpected(fmt::format(
-        "--force-new-cluster: {} contains no member data. Check --data-dir.", settings.directory));
-  }
+  if (!*before) return no_member;
   const Identity& old = **before;
   AddressBook::Entry me = *settings.book.find(settings.me);
   if (me.name != old.mine().name) {
@@ -142,7 +158,7 @@ std::expected<LeftBehind, std::string> leave_lost_cluster(const MemberSettings& 
     return std::unexpected(begun.error());
   }
   if (auto kept = write_identity(now, *disk); !kept) return std::unexpected(kept.error());
-  if (auto forgotten = Incarnations::forget_others(old.me, *disk); !forgotten) {
+  if (auto forgotten = net::forget_peers(old.incarnation_key(), *disk); !forgotten) {
     return std::unexpected(forgotten.error());
   }
 

@@ -29,8 +29,8 @@ struct LeftBehind {
 };
 /// A member whose cluster has lost its majority for good leaves it, and becomes a new cluster of
 /// one. It takes everything that is in its log for decided, since nobody can say any more what was.
-/// What the others had and this one had not is lost. If it fails or is interrupted, nothing has
-/// happened.
+/// What the others had and this one had not is lost. If it fails or is interrupted, the member is
+/// in either the old cluster or the new one, with all its data, and the call can be repeated.
 /// @param settings  with this member alone in the book
 /// @param bump      what to add to the revision; none: safe_revision_bump()
 /// @return or why it cannot, and what to do about it

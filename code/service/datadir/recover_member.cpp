@@ -4,10 +4,9 @@
 
 #include <chrono>
 #include <cstdint>
-#include <filesystem>
 #include <random>
-#include <system_error>
 
+#include "net/marker_file.h"
 #include "service/datadir/data_directory.h"
 #include "storage/simulated_disk.h"
 
@@ -51,8 +50,9 @@ std::expected<std::unique_ptr<member::Member>, std::string> recover_member(
     return recovered;
   };
   // Before the first start, the log's directory does not exist.
-  std::error_code error;
-  if (!std::filesystem::exists(log, error) && !error) return recover(storage::SimulatedDisk());
+  const auto exists = net::file_exists(log);
+  if (!exists) return std::unexpected(exists.error());
+  if (!*exists) return recover(storage::SimulatedDisk());
   const auto files = storage::FileDisk::open_to_read(log);
   if (!files) return std::unexpected(files.error().text);
   return recover(*files);
