@@ -62,6 +62,8 @@ add_raftd_test(service.txn_limit txn_limit_test.py -v AREAS service-api service-
 add_raftd_test(service.snapshots snapshot_test.py -v AREAS service)
 # Data directories with missing or outdated files, and a crash at each sync of a start.
 add_raftd_test(service.data_directory data_directory_test.py -v AREAS service)
+# An I/O error and a kill at each system call of a start, a join, a restore and a forced cluster.
+add_raftd_test(service.io_faults io_faults_test.py -v AREAS service)
 # Where its options come from, and what it says of itself.
 add_raftd_test(service.options options_test.py -v AREAS service-api service-asan)
 # etcd's flags, variables and file, and the usual ways to start etcd.
