@@ -108,7 +108,7 @@ def recorded(root, file):
     golden = root / "tests/golden" / file
     svg, transcript = (golden.with_suffix(suffix).read_text(encoding="utf-8")
                        for suffix in (".svg", ".txt"))
-    return svg, transcript.rpartition("\ntrace fingerprint")[0]
+    return svg, transcript
 
 
 def packed(module, publish):

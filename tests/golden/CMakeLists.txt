@@ -1,12 +1,11 @@
-# Every scenario in diagrams/ must tell the story that is checked in.
+# Every scenario in diagrams/ must give the transcript and the trace that were recorded.
+set(golden ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/golden.py
+  --raft $<TARGET_FILE:raft-program> --cache ${PROJECT_BINARY_DIR}/golden)
 raft_glob(scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/diagrams/*/*.raft)
 foreach(scenario ${scenarios})
   cmake_path(GET scenario STEM name)
-  add_test(NAME golden.${name}
-    COMMAND ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/golden.py --raft $<TARGET_FILE:raft-program> ${scenario})
+  add_test(NAME golden.${name} COMMAND ${golden} ${scenario})
 endforeach()
 add_test(NAME golden.every_kind
-  COMMAND ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/golden.py --raft $<TARGET_FILE:raft-program>
-          ${PROJECT_SOURCE_DIR}/tests/trace/every_kind.jsonl)
-add_test(NAME golden.all_have_a_scenario
-  COMMAND ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/golden.py --names)
+  COMMAND ${golden} ${PROJECT_SOURCE_DIR}/tests/trace/every_kind.jsonl)
+add_test(NAME golden.all_have_a_scenario COMMAND ${golden} --names)

@@ -1,57 +1,54 @@
 #!/usr/bin/python3
-"""Golden transcripts: every scenario in diagrams/ is run and must tell the same story as last time.
-A few are drawn, too, and must look the same; and a trace with an event of every kind is told.
+"""Checks that each scenario in diagrams/ gives the same transcript and trace as before.
 
-    golden.py --raft build/bin/raft [--update] [SCENARIO...]
-    golden.py --names                     only looks whether each file that is kept has a scenario
+fingerprints.txt has a line for each scenario: its name, the hash of its transcript, and the hash of
+its JSON Lines trace. One transcript of each chapter and a few pictures are also stored whole, as
+FOLDER/NAME.txt and FOLDER/NAME.svg. To store another, create it empty and run --update.
+every_kind.txt is the transcript of a trace that has an event of every kind.
 
-A transcript is checked in as tests/golden/NN-slug/NAME.txt. Of a run too long to be read, the file
-keeps the end and the fingerprint of the whole. The fingerprint of the JSON Lines trace is in the
-last line, so that the two compilers, and any two runs, are held to the same bytes. After a change
-that is meant, look at the difference that --update makes: it is the change as a story. A picture,
-NAME.svg beside the transcript, has a line for each element, and a browser shows it: open it before
-and after.
+A hash cannot show what changed, so each run saves its output in a cache. When a hash changes, the
+difference is printed if the cache has the earlier output.
 """
 import argparse
-import difflib
 import hashlib
 import pathlib
 import re
+import shlex
 import subprocess
 import sys
 import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-LONGEST = 400  # lines that somebody still reads
-KEPT = 60  # lines of the end that are kept of a longer transcript
+GOLDEN = ROOT / "tests/golden"
+FINGERPRINTS = GOLDEN / "fingerprints.txt"
 EVERY_KIND = ROOT / "tests/trace/every_kind.jsonl"
-PICTURES = ("01-background/equal-tables", "02-election/first-leader", "03-replication/sent-once",
-            "04-safety/forgotten-vote",  # small ones, and each draws something else
-            "trials/booking-survives")  # the playground shows it without JavaScript
+OUTPUTS = {"transcript": ".txt", "trace": ".jsonl"}  # in the order of their fingerprints
+MAX_DIFF_LINES = 60
+
+Fingerprints = dict[str, list[str]]
 
 
-def fingerprint(data: bytes) -> str:
-    return hashlib.sha256(data).hexdigest()[:16]
+def name_of(scenario: pathlib.Path) -> str:
+    return f"{scenario.parent.name}/{scenario.stem}"
 
 
-def shortened(transcript: str) -> str:
-    lines = transcript.splitlines()
-    if len(lines) <= LONGEST:
-        return transcript
-    whole = fingerprint(transcript.encode())
-    head = f"({len(lines)} lines, fingerprint {whole}; the last {KEPT}:)\n"
-    return head + "\n".join(lines[-KEPT:]) + "\n"
+def read_fingerprints() -> Fingerprints:
+    rows = map(str.split, FINGERPRINTS.read_text(encoding="utf-8").splitlines())
+    return {row[0]: row[1:] for row in rows if row}
 
 
-def trace_of(raft: str, scenario: pathlib.Path, suffix: str) -> bytes:
-    with tempfile.TemporaryDirectory() as folder:
-        out = pathlib.Path(folder) / f"trace{suffix}"
-        # The path in messages must not depend on where the project lies.
-        command = [raft, "run", str(scenario.relative_to(ROOT)), "--quiet", "--trace", str(out)]
-        run = subprocess.run(command, cwd=ROOT, capture_output=True, encoding="utf-8", check=False)
-        if run.returncode != 0:
-            sys.exit(f"{scenario}: exit code {run.returncode}\n{run.stdout}{run.stderr}")
-        return out.read_bytes()
+def write_fingerprints(fingerprints: Fingerprints) -> None:
+    lines = (f"{name} {' '.join(hashes)}\n" for name, hashes in sorted(fingerprints.items()))
+    FINGERPRINTS.write_text("".join(lines), encoding="utf-8")
+
+
+def print_difference(before: pathlib.Path, after: str) -> None:
+    # difflib would take minutes for a long trace.
+    lines = subprocess.run(["diff", "-u", before, "-"], input=after, stdout=subprocess.PIPE,
+                           encoding="utf-8", check=False).stdout.splitlines()
+    print(*lines[:MAX_DIFF_LINES], sep="\n")
+    if len(lines) > MAX_DIFF_LINES:
+        print(f"({len(lines) - MAX_DIFF_LINES} more lines)")
 
 
 def unseen_notes(scenario: pathlib.Path, transcript: str) -> list[str]:
@@ -61,86 +58,125 @@ def unseen_notes(scenario: pathlib.Path, transcript: str) -> list[str]:
     return [note for note in notes if " ".join(note.split()) not in said]
 
 
-def golden_text(raft: str, scenario: pathlib.Path) -> str:
-    transcript = trace_of(raft, scenario, ".txt").decode()
-    if unseen := unseen_notes(scenario, transcript):
-        sys.exit(f'{scenario}: the run ends before the note "{unseen[0]}". Move the note up.')
-    trace = trace_of(raft, scenario, ".jsonl")
-    return shortened(transcript) + f"\ntrace fingerprint {fingerprint(trace)}\n"
+class Checker:
+    """Its checks print each difference, and return whether there was none."""
 
+    def __init__(self, raft: pathlib.Path, cache: pathlib.Path, update: bool) -> None:
+        self.raft = raft
+        self.cache = cache
+        self.update = update
+        self.fingerprints = read_fingerprints()
 
-def told(raft: str, trace: pathlib.Path) -> str:
-    command = [raft, "trace", str(trace.relative_to(ROOT)), "--to", "transcript"]
-    return subprocess.run(command, cwd=ROOT, capture_output=True, encoding="utf-8",
-                          check=True).stdout
+    def run(self, command: str, source: pathlib.Path, *options: str) -> str:
+        # The path in messages must not depend on where the project lies.
+        done = subprocess.run([self.raft, command, source.relative_to(ROOT), *options], cwd=ROOT,
+                              capture_output=True, encoding="utf-8", check=False)
+        if done.returncode != 0:
+            sys.exit(f"{source}: exit code {done.returncode}\n{done.stdout}{done.stderr}")
+        return done.stdout
 
+    def output(self, scenario: pathlib.Path, suffix: str) -> str:
+        with tempfile.TemporaryDirectory() as folder:
+            file = pathlib.Path(folder) / f"trace{suffix}"
+            self.run("run", scenario, "--quiet", "--trace", str(file))
+            return file.read_bytes().decode()
 
-def picture(raft: str, scenario: pathlib.Path) -> str:
-    return trace_of(raft, scenario, ".svg").decode().replace("><", ">\n<")
+    def check(self, source: pathlib.Path) -> bool:
+        if source == EVERY_KIND:
+            transcript = self.run("trace", source, "--to", "transcript")
+            return self.check_file(GOLDEN / "every_kind.txt", transcript)
+        outputs = {kind: self.output(source, suffix) for kind, suffix in OUTPUTS.items()}
+        if unseen := unseen_notes(source, outputs["transcript"]):
+            sys.exit(f'{source}: the run ends before the note "{unseen[0]}". Move the note up.')
+        same = self.check_fingerprints(source, outputs)
+        if (file := GOLDEN / f"{name_of(source)}.txt").exists():
+            same &= self.check_file(file, outputs["transcript"])
+        if (file := GOLDEN / f"{name_of(source)}.svg").exists():
+            same &= self.check_file(file, self.output(source, ".svg").replace("><", ">\n<"))
+        return same
 
+    def check_file(self, file: pathlib.Path, text: str) -> bool:
+        if text == file.read_text(encoding="utf-8"):
+            return True
+        print_difference(file, text)
+        if self.update:
+            file.write_text(text, encoding="utf-8")
+        return False
 
-def golden_file(source: pathlib.Path, suffix: str) -> pathlib.Path:
-    if source == EVERY_KIND:
-        return (ROOT / "tests/golden" / source.name).with_suffix(suffix)
-    return (ROOT / "tests/golden" / source.relative_to(ROOT / "diagrams")).with_suffix(suffix)
+    def cached(self, scenario: pathlib.Path, kind: str, fingerprint: str) -> pathlib.Path:
+        return self.cache / f"{scenario.stem}.{fingerprint}{OUTPUTS[kind]}"
 
-
-def goldens(source: pathlib.Path):
-    """The files that are kept of a scenario or a trace, and what makes each."""
-    yield golden_file(source, ".txt"), told if source == EVERY_KIND else golden_text
-    if source != EVERY_KIND and str(source.relative_to(ROOT / "diagrams").with_suffix(
-            "")) in PICTURES:
-        yield golden_file(source, ".svg"), picture
-
-
-def check(raft: str, source: pathlib.Path, update: bool) -> bool:
-    return all([check_file(raft, source, update, *golden) for golden in goldens(source)])
-
-
-def check_file(raft: str, source: pathlib.Path, update: bool, file: pathlib.Path, make) -> bool:
-    now = make(raft, source)
-    if update:
-        file.parent.mkdir(parents=True, exist_ok=True)
-        file.write_text(now, encoding="utf-8")
+    def check_fingerprints(self, scenario: pathlib.Path, outputs: dict[str, str]) -> bool:
+        name = name_of(scenario)
+        expected = self.fingerprints.get(name, [])
+        actual = [hashlib.sha256(text.encode()).hexdigest()[:16] for text in outputs.values()]
+        self.fingerprints[name] = actual
+        self.cache.mkdir(parents=True, exist_ok=True)
+        for (kind, text), fingerprint in zip(outputs.items(), actual, strict=True):
+            self.cached(scenario, kind, fingerprint).write_bytes(text.encode())
+        if len(expected) != len(actual):
+            print(f"{name}: no fingerprints are stored. Read its transcript, "
+                  f"{self.cached(scenario, 'transcript', actual[0])}")
+            return False
+        for kind, old, new in zip(OUTPUTS, expected, actual, strict=True):
+            if old != new:
+                before, after = self.cached(scenario, kind, old), self.cached(scenario, kind, new)
+                print(f"{name}: the {kind} has changed, and is now {after}")
+                if before.exists():
+                    print_difference(before, outputs[kind])
+                else:
+                    print("To see the difference, build and run this test once without your change "
+                          "(git stash), and then with it.")
+                return False
         return True
-    expected = file.read_text(encoding="utf-8") if file.exists() else ""
-    if now == expected:
-        return True
-    name = str(file.relative_to(ROOT))
-    sys.stdout.writelines(
-        difflib.unified_diff(expected.splitlines(True), now.splitlines(True), name, "this run"))
-    about = source.relative_to(ROOT)
-    print(f"\n{about} {'looks' if file.suffix == '.svg' else 'tells'} otherwise than {name}.\n"
-          f"If that is meant: tests/golden/golden.py --raft {raft} --update {about}")
-    return False
 
 
-def strays(sources) -> str:
-    """The files that are kept and of none of these; nothing if all have theirs."""
-    kept = {path for path in (ROOT / "tests/golden").glob("*/*") if path.suffix in (".txt", ".svg")}
-    stray = kept - {file for source in sources for file, _ in goldens(source)}
-    return ", ".join(sorted(str(path.relative_to(ROOT)) for path in stray))
+def naming_problems(scenarios: list[pathlib.Path]) -> list[str]:
+    names = set(map(name_of, scenarios))
+    problems = [f"{name} is not in diagrams/. Delete its line in {FINGERPRINTS.relative_to(ROOT)}."
+                for name in read_fingerprints() if name not in names]
+    problems += [f"{file.relative_to(ROOT)} has no scenario in diagrams/. Delete or rename it."
+                 for file in sorted(GOLDEN.glob("*/*"))
+                 if file.suffix in (".txt", ".svg") and name_of(file) not in names]
+    chapters = {scenario.parent.name for scenario in scenarios if scenario.parent.name[0].isdigit()}
+    problems += [f"tests/golden/{chapter}/ must have exactly one transcript. See golden.py --help."
+                 for chapter in sorted(chapters) if len(list(GOLDEN.glob(f"{chapter}/*.txt"))) != 1]
+    return problems
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(
         description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--raft", help="the program")
-    parser.add_argument("--update", action="store_true", help="write instead of comparing")
-    parser.add_argument("--names", action="store_true", help="run nothing")
-    parser.add_argument("scenarios", nargs="*", type=pathlib.Path)
+    parser.add_argument("--raft", type=pathlib.Path, default=ROOT / "build/bin/raft",
+                        help="the program to run (default: build/bin/raft)")
+    parser.add_argument("--cache", type=pathlib.Path, default=ROOT / "build/golden",
+                        help="the directory for each run's output (default: build/golden)")
+    parser.add_argument("--update", action="store_true", help="store this run's results")
+    parser.add_argument("--names", action="store_true",
+                        help="only check that the stored results match the list of scenarios")
+    parser.add_argument("scenarios", nargs="*", type=pathlib.Path, help="default: all of them")
     args = parser.parse_args()
-    if not (args.raft or args.names):
-        parser.error("say which program: --raft build/bin/raft")
-    everything = [EVERY_KIND, *sorted((ROOT / "diagrams").glob("*/*.raft"))]
-    if not args.scenarios and (stray := strays(everything)):
-        print("kept, and of no scenario: " + stray)
-        return 1
+    scenarios = sorted(ROOT.glob("diagrams/*/*.raft"))
     if args.names:
-        return 0
-    raft = str(pathlib.Path(args.raft).resolve())
-    chosen = [path.resolve() for path in args.scenarios] or everything
-    return 0 if all([check(raft, source, args.update) for source in chosen]) else 1
+        problems = naming_problems(scenarios)
+        print(*problems, sep="\n")
+        return 1 if problems else 0
+    if not args.raft.is_file():
+        parser.error(f"{args.raft} does not exist. Build it with ./learn nodes.")
+    sources = [EVERY_KIND, *scenarios]
+    chosen = [path.resolve() for path in args.scenarios] or sources
+    if unknown := set(chosen) - set(sources):
+        parser.error(f"{min(unknown)} is not a scenario in diagrams/")
+
+    checker = Checker(args.raft.resolve(), args.cache, args.update)
+    changed = [str(source.relative_to(ROOT)) for source in chosen if not checker.check(source)]
+    if args.update:
+        write_fingerprints(checker.fingerprints)
+    elif changed:
+        command = ["tests/golden/golden.py", "--raft", str(args.raft), "--update", *changed]
+        print(f"\nIf the change is intended, run: {shlex.join(command)}")
+        return 1
+    return 0
 
 
 if __name__ == "__main__":
