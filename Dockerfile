@@ -9,8 +9,6 @@
 #   -p 127.0.0.1:8000:8000 -e RAFT_BIND_ADDRESS=0.0.0.0
 #
 # The image has bubblewrap for ./learn grade, but Docker forbids it by default. See docs/teaching.md.
-#
-# tests/portability/container.py runs these instructions without Docker.
 FROM debian:trixie
 
 ENV LANG=C.UTF-8

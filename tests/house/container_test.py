@@ -4,21 +4,16 @@
 import filecmp
 import json
 import os
+import re
 import shutil
 import subprocess
-import sys
 import tempfile
 import unittest
 from collections import Counter
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "tests/portability"))
-
-import container  # noqa: E402
-import dockerfile  # noqa: E402
-from dockerfile import Instruction, Unsupported  # noqa: E402
-
+DOCKERFILE = ROOT / "Dockerfile"
 DEVCONTAINER = ROOT / ".devcontainer/devcontainer.json"
 
 
@@ -26,46 +21,36 @@ class InAFolder(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
-    def write(self, name, text):
-        (self.folder / name).write_text(text, encoding="utf-8")
-        return self.folder / name
-
 
 class Image(InAFolder):
-    def test_the_dev_container_uses_the_dockerfile_and_its_user(self):
-        config = container.read_devcontainer(DEVCONTAINER)
-        self.assertEqual((config.dockerfile, config.context), (ROOT / "Dockerfile", ROOT))
-        instructions = dockerfile.parse(config.dockerfile)
-        self.assertIn(Instruction("USER", config.user), instructions)
-        dockerfile.check_sources(instructions, config.context)
+    def setUp(self) -> None:
+        super().setUp()
+        self.dockerfile = DOCKERFILE.read_text(encoding="utf-8")
+        self.copies = re.findall(r"^COPY (\S+) /(\S*)$", self.dockerfile, re.MULTILINE)
+        self.assertEqual(len(self.copies), self.dockerfile.count("\nCOPY "))
 
-    def test_lines_are_joined_as_docker_joins_them(self):
-        text = "\ufeffFROM debian:trixie\r\nRUN a \\\r\n  # why\r\n && b\r\n"
-        self.assertEqual(dockerfile.parse(self.write("Dockerfile", text)),
-                         [Instruction("FROM", "debian:trixie"), Instruction("RUN", "a  && b")])
+    def test_the_dev_container_uses_the_dockerfile_and_its_user(self) -> None:
+        config = json.loads(DEVCONTAINER.read_bytes())
+        paths = {key: (DEVCONTAINER.parent / path).resolve()
+                 for key, path in config["build"].items()}
+        self.assertEqual(paths, {"dockerfile": DOCKERFILE, "context": ROOT})
+        self.assertIn(f"USER {config['remoteUser']}", self.dockerfile.splitlines())
 
-    def test_an_unknown_instruction_or_form_is_rejected_with_its_line(self):
-        for line in ("ADD a /", "COPY --chown=me a /", "COPY a b /", "COPY a /b", 'RUN ["a"]',
-                     "RUN --mount=type=cache a", "RUN cat <<END", "ENV A=$B", "FROM alpine"):
-            with self.assertRaisesRegex(Unsupported, "Dockerfile:2: cannot run"):
-                dockerfile.parse(self.write("Dockerfile", f"FROM debian:trixie\n{line}\n"))
-        for text in ("RUN a", "FROM debian:a\nFROM debian:b", "FROM debian:a\nRUN a \\"):
-            with self.assertRaises(Unsupported):
-                dockerfile.parse(self.write("Dockerfile", text))
+    def test_docker_receives_exactly_the_files_that_the_image_copies(self) -> None:
+        lines = (ROOT / ".dockerignore").read_text(encoding="utf-8").splitlines()
+        self.assertEqual([line for line in lines if line and not line.startswith("#")],
+                         ["*", *(f"!{source.rstrip('/')}" for source, _ in self.copies)])
 
-    def test_a_copied_file_must_exist_and_reach_docker(self):
-        self.write("learn", "")
-        for ignored, source, error in (("*\n!lea", "learn", "Add `!learn`"),
-                                       ("*\n!gone", "gone", "does not exist"),
-                                       ("learn", "learn", "must have the line")):
-            self.write(".dockerignore", ignored)
-            with self.assertRaisesRegex(Unsupported, error):
-                dockerfile.check_sources([Instruction("COPY", f"{source} /")], self.folder)
-
-    def test_an_unknown_property_of_the_dev_container_is_rejected(self):
-        config = {**json.loads(DEVCONTAINER.read_bytes()), "features": {}}
-        with self.assertRaisesRegex(Unsupported, "cannot reproduce features"):
-            container.read_devcontainer(self.write("devcontainer.json", json.dumps(config)))
+    def test_learn_starts_with_only_the_copied_files(self) -> None:
+        for source, target in self.copies:
+            (self.folder / target).mkdir(parents=True, exist_ok=True)
+            if (ROOT / source).is_dir():
+                shutil.copytree(ROOT / source, self.folder / target, dirs_exist_ok=True)
+            else:
+                shutil.copy(ROOT / source, self.folder / target)
+        self.assertIn("RUN bash /setup/learn setup", self.dockerfile)
+        subprocess.run(["bash", self.folder / "setup/learn", "setup", "--help"], check=True,
+                       stdout=subprocess.DEVNULL)
 
 
 def sources():
