@@ -1,37 +1,44 @@
 # shellcheck shell=bash
 # ./learn coverage.
 
-do_coverage() { # do_coverage [--all] [FOLDER...]: with folders, runs only their own tests
-  local argument folders=() options=() status=0
-  for argument; do
-    if [[ $argument == --all ]]; then
-      options+=("$argument")
-    elif glob_matches "tests/$argument"/*_test.cpp; then
-      folders+=("$argument")
-    else
-      usage_error "./learn coverage $argument: expected --all or a directory of C++ tests in tests/"
+do_coverage() { # do_coverage [FOLDER...]: with folders, runs and reports only those
+  local folder build=build/coverage programs=() sources=()
+  for folder; do
+    if [[ ! -d code/$folder ]] || ! glob_matches "tests/$folder"/*_test.cpp; then
+      usage_error "./learn coverage $folder: expected a folder of code/ with C++ tests in tests/"
     fi
+    programs+=("$build/bin/$folder-tests")
+    sources+=("code/$folder")
   done
   require_packages "${BUILD_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${COVERAGE_PACKAGES[@]}"
-  if ((${#folders[@]} > 0)); then
-    build_with_coverage "${folders[@]/%/-tests}"
-    required_phase "testing (coverage)" test-coverage \
-      tests/coverage/folders.sh build/coverage "${folders[@]}"
-    say ""
-    "$PYTHON" tests/coverage/table.py build/coverage/folders.json "${options[@]}" "${folders[@]}"
-    return
+  if (($# > 0)); then build_with_coverage "${@/%/-tests}"; else build_with_coverage all; fi
+
+  rm -rf "$build/profiles" "$build/html"
+  if (($# > 0)); then
+    for folder; do
+      LLVM_PROFILE_FILE=$CHECKOUT/$build/profiles/%c%m.profraw \
+        required_phase "testing $folder (coverage)" test-coverage "$build/bin/$folder-tests"
+    done
+  else
+    phase "testing (coverage)" test-coverage ctest --preset coverage || {
+      show_failed_tests "$LOG_DIR/test-coverage.log"
+      fail "Some tests failed. Fix them, then measure coverage again."
+    }
+    programs=("$build/bin/raft" "$build"/bin/*-tests)
+    sources=(code)
   fi
-  build_with_coverage all
-  # run.py repeats only the tests whose outcome may have changed.
-  phase "testing (coverage)" test-coverage tests/coverage/run.py build/coverage || {
-    show_failed_tests "$LOG_DIR/test-coverage.log"
-    fail "Some tests failed. Fix them, then measure coverage again."
-  }
-  required_phase "collecting coverage data" coverage tests/coverage/collect.sh build/coverage
+
+  # Most tests run a rewritten copy of code/plain/, so its own figures would mislead.
+  local inputs=("--instr-profile=$build/all.profdata" --ignore-filename-regex=code/plain/
+    "${programs[@]/#/--object=}" --sources "${sources[@]}")
+  required_phase "merging coverage data" coverage \
+    llvm-profdata-19 merge --sparse -o "$build/all.profdata" "$build"/profiles/*.profraw
+  required_phase "writing the report" coverage llvm-cov-19 show --format=html \
+    --output-dir="$build/html" --show-directory-coverage --show-branches=count \
+    --show-instantiations=false "${inputs[@]}"
   say ""
-  "$PYTHON" tests/coverage/table.py build/coverage/export.json "${options[@]}" || status=$?
-  say "" "Line-by-line report: $(user_path build/coverage/html/index.html)"
-  return $status
+  llvm-cov-19 report --show-region-summary=false "${inputs[@]}"
+  say "" "Line-by-line report: $(user_path "$build/html/index.html")"
 }
 
 build_with_coverage() { # build_with_coverage TARGET...

@@ -800,38 +800,42 @@ class SmallHouse(unittest.TestCase):
         self.assertEqual(done.returncode, 2)
         self.assertIn(".ci/run 1", done.stderr)
 
-    def coverage_scripts(self, run):
-        self.script(self.root / "tests/coverage/run.py", run)
-        self.script(self.root / "tests/coverage/collect.sh", 'echo "collects in $1"')
-        (self.root / "tests/coverage/table.py").write_text(
-            "import sys\nprint(*sys.argv[1:])\nsys.exit(1)\n", encoding="utf-8")
+    def coverage_tools(self, ctest):
+        self.script(self.root / "tools/ctest", ctest)
+        for tool in ("llvm-profdata-19", "llvm-cov-19"):
+            self.script(self.root / "tools" / tool, 'echo "$*"')
 
     def test_coverage_is_only_counted_of_tests_that_pass(self):
-        self.coverage_scripts("echo '1/1 Test #1: node.Oh ...***Failed'; exit 1")
+        self.coverage_tools("echo '1/1 Test #1: node.Oh ...***Failed'; exit 1")
         done = self.learn("coverage")
         self.assertEqual(done.returncode, 1)
         self.assertIn("node.Oh", done.stderr)
         self.assertIn("Some tests failed", done.stderr)
-        self.assertNotIn("export.json", done.stdout)
+        self.assertNotIn("report", done.stdout)
 
-    def test_coverage_is_shown_and_its_verdict_is_the_exit_code(self):
-        self.coverage_scripts("exit 0")
-        done = self.learn("coverage", "--all")
-        self.assertEqual(done.returncode, 1)
-        self.assertIn("build/coverage/export.json --all\n\n"
-                      "Line-by-line report: build/coverage/html/index.html", done.stdout)
+    def test_coverage_reports_this_run_of_every_test_program(self):
+        self.coverage_tools("exit 0")
+        for name in ("bin/node-tests", "bin/wire-tests", "profiles/earlier.profraw"):
+            (self.root / "build/coverage" / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.root / "build/coverage" / name).touch()
+        done = self.learn("coverage")
+        self.assertEqual(done.returncode, 0)
+        self.assertRegex(done.stdout, "report .*/raft .*/node-tests .*/wire-tests --sources code\n")
+        self.assertIn("Line-by-line report: build/coverage/html/index.html", done.stdout)
+        self.assertFalse((self.root / "build/coverage/profiles/earlier.profraw").exists())
         self.assertEqual(self.learn("coverage", "--everything").returncode, 2)
 
     def test_coverage_of_a_folder_builds_and_runs_that_folders_tests(self):
-        self.coverage_scripts("exit 0")
-        note = f'echo "runs $*" >>"{self.root}/calls"'
-        self.script(self.root / "tests/coverage/folders.sh", note)
-        (self.root / "tests/node").mkdir()
+        self.coverage_tools("exit 1")
+        for folder in ("code/node", "tests/node", "build/coverage/bin"):
+            (self.root / folder).mkdir(parents=True, exist_ok=True)
         (self.root / "tests/node/gate_test.cpp").touch()
+        self.script(self.root / "build/coverage/bin/node-tests",
+                    f'echo "counts in $LLVM_PROFILE_FILE" >>"{self.root}/calls"')
         done = self.learn("coverage", "node")
-        self.assertIn("build/coverage/folders.json node", done.stdout)
+        self.assertRegex(done.stdout, "report .*/node-tests --sources code/node\n")
         self.assertIn("--preset coverage --target node-tests", self.calls())
-        self.assertIn("runs build/coverage node", self.calls())
+        self.assertRegex(self.calls(), "counts in /.*/build/coverage/profiles/")
         self.assertEqual(self.learn("coverage", "nodes").returncode, 2)
 
     # ---- teaching
