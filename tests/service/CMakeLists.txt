@@ -63,7 +63,10 @@ add_raftd_test(service.snapshots snapshot_test.py -v AREAS service)
 # Data directories with missing or outdated files, and a crash at each sync of a start.
 add_raftd_test(service.data_directory data_directory_test.py -v AREAS service)
 # An I/O error and a kill at each system call of a start, a join, a restore and a forced cluster.
-add_raftd_test(service.io_faults io_faults_test.py -v AREAS service)
+add_raftd_test(service.io_faults_start io_faults_test.py -v Start AREAS service)
+add_raftd_test(service.io_faults_join io_faults_test.py -v Join AREAS service)
+add_raftd_test(service.io_faults_restore io_faults_test.py -v Restore AREAS service)
+add_raftd_test(service.io_faults_force io_faults_test.py -v ForceNewCluster AREAS service)
 # Where its options come from, and what it says of itself.
 add_raftd_test(service.options options_test.py -v AREAS service-api service-asan)
 # etcd's flags, variables and file, and the usual ways to start etcd.

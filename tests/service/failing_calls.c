@@ -4,7 +4,6 @@
 // It uses a seccomp filter (Linux 5.5 or later), because replacing functions would miss the calls
 // that the C library makes itself, such as getdents64 in readdir().
 
-#define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -81,7 +80,10 @@ static sem_t listener_ready;
 
 static void find_path(const struct Call* call, const __u64* arguments, char* path) {
   const char* name = "";
-  if (call->target != DESCRIPTOR) name = (const char*)arguments[call->target == PATH ? 0 : 1];
+  if (call->target != DESCRIPTOR) {
+    // NOLINTNEXTLINE(performance-no-int-to-ptr): the kernel reports each argument as an integer
+    name = (const char*)arguments[call->target == PATH ? 0 : 1];
+  }
   if (name == NULL) name = "";
   ssize_t size = 0;
   if (*name != '/') {
@@ -132,15 +134,14 @@ static void* supervise(void* unused) {
 
 static int install_filter(void) {
   // One loop fills a segment with thousands of chunks of zeros. Only its first two are numbered.
-  struct sock_filter code[8 + 2 * CALL_COUNT + 1] = {
-      LOAD(nr),
-      SKIP_UNLESS(BPF_JEQ, SYS_pwrite64, 5),
-      LOAD(args[2]),
-      SKIP_UNLESS(BPF_JEQ, ZERO_CHUNK_BYTES, 3),
-      LOAD(args[3]),
-      SKIP_UNLESS(BPF_JGE, 2 * ZERO_CHUNK_BYTES, 1),
-      RETURN(SECCOMP_RET_ALLOW),
-      LOAD(nr)};
+  struct sock_filter code[8 + 2 * CALL_COUNT + 1] = {LOAD(nr),
+                                                     SKIP_UNLESS(BPF_JEQ, SYS_pwrite64, 5),
+                                                     LOAD(args[2]),
+                                                     SKIP_UNLESS(BPF_JEQ, ZERO_CHUNK_BYTES, 3),
+                                                     LOAD(args[3]),
+                                                     SKIP_UNLESS(BPF_JGE, 2 * ZERO_CHUNK_BYTES, 1),
+                                                     RETURN(SECCOMP_RET_ALLOW),
+                                                     LOAD(nr)};
   unsigned short size = 8;
   for (int i = 0; i < CALL_COUNT; ++i) {
     code[size++] = (struct sock_filter)SKIP_UNLESS(BPF_JEQ, calls[i].number, 1);
@@ -149,14 +150,15 @@ static int install_filter(void) {
   code[size++] = (struct sock_filter)RETURN(SECCOMP_RET_ALLOW);
   const struct sock_fprog program = {size, code};
   prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-  return syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_NEW_LISTENER, &program);
+  return (int)syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_NEW_LISTENER,
+                      &program);
 }
 
 // The supervisor starts before the filter, so that its own calls pass. It must take no signals.
 __attribute__((constructor)) static void start(void) {
   folder = getenv("FAILING_CALLS_FOLDER");
   fault = getenv("FAILING_CALLS_FAULT");
-  fault_at = atol(getenv("FAILING_CALLS_AT"));
+  fault_at = strtol(getenv("FAILING_CALLS_AT"), NULL, 10);
   record = open(getenv("FAILING_CALLS_RECORD"), O_WRONLY | O_CREAT | O_TRUNC, 0600);
   sem_init(&listener_ready, 0, 0);
   sigset_t all, before;

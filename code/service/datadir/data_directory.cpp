@@ -35,9 +35,8 @@ std::expected<bool, std::string> has_later_snapshot(const std::string& log) {
   if (!disk) return std::unexpected(disk.error().text);
   const auto names = disk->list();
   if (!names) return std::unexpected(names.error().text);
-  return std::ranges::any_of(*names, [](const std::string& name) {
-    return storage::snapshot_index(name) > LogIndex{1};
-  });
+  return std::ranges::any_of(
+      *names, [](const std::string& name) { return storage::snapshot_index(name) > LogIndex{1}; });
 }
 
 enum class Usage : std::uint8_t { unused, interrupted_restore, member };
