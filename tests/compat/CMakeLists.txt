@@ -25,6 +25,8 @@ foreach(name commands scenarios traces tutor)
     ENVIRONMENT "RAFT_PROGRAM=$<TARGET_FILE:raft-program>")
 endforeach()
 
+add_node_test("" compat.pages ${CMAKE_CURRENT_SOURCE_DIR}/pages.test.mjs)
+
 add_test(NAME compat.headers COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/headers_test.py -v)
 set_tests_properties(compat.headers PROPERTIES ENVIRONMENT
   "CMAKE=${CMAKE_COMMAND};RAFT_BUILD=${PROJECT_BINARY_DIR};CXX=${CMAKE_CXX_COMPILER}")

@@ -76,8 +76,8 @@ def as_text(kvs: list[dict[str, Any]]) -> list[dict[str, str]]:
     return [{field: str(value) for field, value in kv.items()} for kv in kvs]
 
 
-class Format2(unittest.TestCase):
-    data = HERE / "5fd52e7f/format-2"
+class StoredCluster(unittest.TestCase):
+    data: Path
 
     def setUp(self) -> None:
         folder = tempfile.TemporaryDirectory()
@@ -158,20 +158,46 @@ class Format2(unittest.TestCase):
         self.assertEqual(int(request(peer, "kv/range", ALL_KEYS, root)["count"]),
                          expected["count"] - 1)
 
-    def test_one_member(self) -> None:
-        subprocess.run(["tar", "-xJf", self.data / "one.tar.xz"], cwd=self.folder, check=True)
-        self.check_cluster(ONE, "one.expected.json")
+    def unpack(self, archive: str) -> None:
+        subprocess.run(["tar", "-xJf", self.data / archive], cwd=self.folder, check=True)
 
-    def test_three_members(self) -> None:
-        subprocess.run(["tar", "-xJf", self.data / "three.tar.xz"], cwd=self.folder, check=True)
-        self.check_cluster(THREE, "three.expected.json")
-
-    def test_backup(self) -> None:
-        subprocess.run([raftd, "snapshot", "restore", self.data / "three.backup", "--name", "r",
+    def restore(self, backup: str) -> None:
+        subprocess.run([raftd, "snapshot", "restore", self.data / backup, "--name", "r",
                         "--data-dir", "r", "--initial-cluster", cluster(RESTORED),
                         "--bump-revision", "0"],
                        cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
+
+
+class Format2(StoredCluster):
+    data = HERE / "5fd52e7f/format-2"
+
+    def test_one_member(self) -> None:
+        self.unpack("one.tar.xz")
+        self.check_cluster(ONE, "one.expected.json")
+
+    def test_three_members(self) -> None:
+        self.unpack("three.tar.xz")
+        self.check_cluster(THREE, "three.expected.json")
+
+    def test_backup(self) -> None:
+        self.restore("three.backup")
         self.check_cluster(RESTORED, "three.expected.json")
+
+
+class AfterQuorumLoss(StoredCluster):
+    data = HERE / "8da6f341/format-2"
+
+    def test_a_directory_after_force_new_cluster(self) -> None:
+        self.unpack("forced.tar.xz")
+        self.check_cluster({"a": THREE["a"]}, "forced.expected.json")
+
+    def test_its_backup(self) -> None:
+        self.restore("forced.backup")
+        self.check_cluster(RESTORED, "forced.expected.json")
+
+    def test_a_restored_directory_that_has_never_started(self) -> None:
+        self.unpack("restored.tar.xz")
+        self.check_cluster(RESTORED, "forced.expected.json")
 
 
 class Format1(Format2):
@@ -185,7 +211,7 @@ class Format1(Format2):
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
     def test_the_upgrade_steps_in_the_changelog(self) -> None:
-        subprocess.run(["tar", "-xJf", self.data / "three.tar.xz"], cwd=self.folder, check=True)
+        self.unpack("three.tar.xz")
         peers = THREE
         for name in peers:
             self.verify(name)

@@ -19,7 +19,7 @@ sys.path.append(str(HERE.parent / "net"))
 
 from key_list import ReplicaTest, contents  # noqa: E402
 
-REPLICA = Path(sys.argv[1]).resolve()
+REPLICA, KEY_LIST = (Path(path).resolve() for path in sys.argv[1:3])
 PORT = 44960
 
 
@@ -41,9 +41,36 @@ class ReplicaDirectory(unittest.TestCase):
                 self.assertEqual(done.stdout, expected, done.stderr)
 
 
+def keys_up_to(count):
+    return " ".join(map(str, range(1, count + 1)))
+
+
+class Recovered(ReplicaTest):
+    """recover_cluster() of 8da6f341 wrote these directories."""
+
+    program = KEY_LIST
+
+    def test_before_its_first_start(self):
+        self.check("unstarted", 140)
+
+    def test_after_more_commands(self):
+        self.check("recovered", 150)
+
+    def check(self, directory, count):
+        """It has every command, and passes them to a new member."""
+        self.enterContext(reserved([PORT]))
+        subprocess.run(["tar", "-xJf", HERE / "8da6f341/format-2/replicas.tar.xz", directory],
+                       cwd=self.folder, check=True)
+        (self.folder / directory).rename(self.folder / "recovered-2")
+        self.addresses[2] = f"127.0.0.1:{PORT}"
+        added = self.add(self.start("recovered", 2), "recovered", 5)
+        self.assertEqual(added.repeat("keys"), keys_up_to(count))
+        self.assertEqual(added.repeat("members"), "2 5")
+
+
 class Survivor(ReplicaTest):
-    program = Path(sys.argv[2]).resolve()
-    keys = " ".join(map(str, range(1, 251)))
+    program = KEY_LIST
+    keys = keys_up_to(250)
 
     def test_5fd52e7f(self):
         self.check("5fd52e7f/format-2/replica.tar.xz", "replica", 1, "")
@@ -57,13 +84,16 @@ class Survivor(ReplicaTest):
     def test_an_added_member_of_4a6eadc0(self):
         self.check("4a6eadc0/format-2/replicas.tar.xz", "old-4", 4, self.keys)
 
-    def check(self, archive, directory, number, keys):
+    def test_a_founder_of_8da6f341(self):
+        self.check("8da6f341/format-2/replicas.tar.xz", "old-2", 2, keys_up_to(140), count=140)
+
+    def check(self, archive, directory, number, keys, count=250):
         """It starts alone at a new address, and a new member gets every command."""
         subprocess.run(["tar", "-xJf", HERE / archive], cwd=self.folder, check=True)
         before = contents(self.folder / directory)
         self.recover(self.folder / directory, number)
         added = self.add(self.start("new", number), "new", 5)
-        self.assertEqual(added.repeat("count"), "250")
+        self.assertEqual(added.repeat("count"), str(count))
         self.assertTrue(added.repeat("keys").startswith(keys))
         self.assertEqual(added.repeat("members"), f"{number} 5")
         self.assertTrue(contents(self.folder / directory) == before)

@@ -10,13 +10,14 @@ from raft_program import HERE, RELEASES, ROOT, ProgramTest
 FORMS = ("terminal", "transcript", "html", "svg", "shiviz", "history", "perfetto")
 TRACES = [*(HERE / release / "every_kind.jsonl" for release in RELEASES),
           HERE / "0fa40405/request.jsonl"]
+RAFTD_TRACE = HERE / "8da6f341/raftd.jsonl"
 
 
 class Traces(ProgramTest):
     def test_every_line_fits_the_schema(self) -> None:
         schema = json.loads((ROOT / "docs/trace.schema.json").read_text(encoding="utf-8"))
         validator = jsonschema.Draft202012Validator(schema)
-        for trace in TRACES:
+        for trace in [*TRACES, RAFTD_TRACE]:
             for line in trace.read_bytes().splitlines():
                 with self.subTest(trace=trace, line=line):
                     self.assertTrue(validator.is_valid(json.loads(line)))
@@ -26,6 +27,10 @@ class Traces(ProgramTest):
             for form in FORMS:
                 with self.subTest(trace=trace, form=form):
                     self.assertTrue(self.raft("trace", trace, "--to", form).strip())
+
+    def test_a_trace_of_raftd_is_checked_and_shown(self) -> None:
+        self.raft("judge", RAFTD_TRACE)
+        self.assertRegex(self.raft("trace", RAFTD_TRACE, "--to", "transcript"), r"applies.*7A=Ada")
 
     def test_a_refused_request_is_shown_as_rejected(self) -> None:
         transcript = self.raft("trace", HERE / "7a99c81/every_kind.jsonl", "--to", "transcript")

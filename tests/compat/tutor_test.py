@@ -23,11 +23,15 @@ class TutorTest(ProgramTest):
         for name in ("code", "diagrams"):
             (self.folder / name).symlink_to(ROOT / name)
 
-    def tutor(self, *arguments: str) -> str:
+    def tutor(self, *arguments: str, status: int = 0) -> str:
         done = subprocess.run([sys.executable, "-B", self.folder / "exercises/tutor/main.py",
                                *arguments], encoding="utf-8", capture_output=True, check=False)
-        self.assertEqual((done.returncode, done.stderr), (0, ""), done.stdout)
+        self.assertEqual((done.returncode, done.stderr), (status, ""), done.stdout)
         return done.stdout
+
+    def progress(self) -> dict[str, str]:
+        lines = (self.folder / "my/progress.txt").read_text(encoding="utf-8").splitlines()
+        return dict(line.split(maxsplit=1) for line in lines if not line.startswith("#"))
 
     def check_progress(self) -> str:
         """Returns the list of exercises."""
@@ -199,6 +203,49 @@ class Release4a6eadc0(TutorTest):
     def test_a_saved_program_keeps_its_number_and_all_its_files(self) -> None:
         subprocess.run(["tar", "-xJf", HERE / "4a6eadc0/my.tar.xz"], cwd=self.folder, check=True)
         self.check_saved_programs([self.folder / "my/14-testing/03-leader-completeness"])
+
+
+class Release8da6f341(TutorTest):
+    """Its tutor has recorded solved and started exercises of every kind, and an own Raft."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        subprocess.run(["tar", "-xJf", HERE / "8da6f341/my.tar.xz"], cwd=self.folder, check=True)
+        self.my = self.folder / "my"
+
+    def test_progress_survives_the_next_change(self) -> None:
+        self.assertRegex(self.tutor("list"), r"\b10 of \d+")
+        before = self.progress()
+        self.assertIn("Hint 3 of 3", self.tutor("hint", "2.3"))
+        name = "02-election/03-split-vote"
+        hinted = before[name].replace("hints 2", "hints 3")
+        self.assertEqual(self.progress(), before | {name: hinted})
+
+    def test_answers_and_scenarios_keep_their_verdicts(self) -> None:
+        progress = self.progress()
+        for folder in self.my.glob("[0-9]*/*"):
+            if not any(folder.glob("*.h")):
+                solved = "solved" in progress.get(f"{folder.parent.name}/{folder.name}", "")
+                with self.subTest(folder.name):
+                    self.tutor("run", number(folder), status=0 if solved else 1)
+
+    def test_every_exercise_keeps_its_number_and_all_its_files(self) -> None:
+        self.check_saved_programs(sorted(self.my.glob("[0-9]*/*")))
+
+    def test_the_own_raft_keeps_its_results_and_its_language(self) -> None:
+        self.assertIn("Hint 2 of 3", self.tutor("hint", "own-raft"))  # of the level that failed
+        # Between them, these levels use every optional feature of the own-Raft protocol.
+        for level in (4, 15, 18, 21, 22, 23):
+            with self.subTest(level=level):
+                self.assertIn("raft.py", self.tutor("run", "own-raft", "--level", str(level)))
+
+
+class BrowserProgress(TutorTest):
+    def test_the_export_of_8da6f341_is_imported_whole(self) -> None:
+        exported, again = HERE / "8da6f341/raft-exercises.json", self.folder / "again.json"
+        self.tutor("import", str(exported))
+        self.tutor("export", str(again))
+        self.assertEqual(json.loads(again.read_bytes()), json.loads(exported.read_bytes()))
 
 
 def number(exercise: Path) -> str:
