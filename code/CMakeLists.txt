@@ -4,11 +4,6 @@
 # POSIX.
 set(RAFT_LIBRARY_OPTIONS "" CACHE STRING "Further options for what does the work of long tests")
 
-# The simulator's headers need the parts' inputs and events, not the parts. Released versions
-# included the parts all the same, so users still get them. The project's own sources opt out, so
-# that editing a part recompiles only the files that run it.
-add_compile_definitions(RAFT_MINIMAL_INCLUDES)
-
 include(cmake/libraries.cmake)
 include(cmake/pieces.cmake)
 include(cmake/layers.cmake)
@@ -79,11 +74,6 @@ optimise(-O2 raft-tools)
 raft_library(bugs bugs)
 target_link_libraries(raft-bugs PUBLIC raft-simulation)
 optimise(-O1 raft-bugs)
-
-# Target names of the first release.
-add_library(raft-library ALIAS raft-tools)
-add_library(raft-campaign ALIAS raft-tools)
-add_library(raft-zoo ALIAS raft-bugs)
 
 if(NOT PROJECT_IS_TOP_LEVEL)
   set_target_properties(raft-simulation raft-tools raft-bugs PROPERTIES EXCLUDE_FROM_ALL ON)

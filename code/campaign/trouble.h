@@ -47,8 +47,5 @@ std::span<const Trouble> lag_troubles();
 /// Whole courses of events that have broken real systems, with drawn servers in the roles.
 std::span<const Trouble> known_incidents();
 std::span<const Trouble> known_incidents_of_members();
-/// Earlier names of these two.
-inline std::span<const Trouble> old_stories() { return known_incidents(); }
-inline std::span<const Trouble> old_stories_of_members() { return known_incidents_of_members(); }
 
 }  // namespace raft

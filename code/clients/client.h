@@ -19,10 +19,6 @@
 #include "core/random.h"
 #include "core/server_set.h"
 
-#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
-#include "clients/reads.h"
-#endif  // RAFT_MINIMAL_INCLUDES
-
 namespace raft {
 
 /// What clients want, and how patient they are.

@@ -105,7 +105,7 @@ piece(scenario
   scenario/scenario_parser_stage.cpp scenario/scenario_printer_actions.cpp
   scenario/scenario_printer_conditions.cpp scenario/scenario_run.cpp scenario/scenario_text.cpp
   scenario/scenario_tokens.cpp scenario/scenario_values.cpp scenario/scenario_words.cpp
-  scenario/session.cpp scenario/shrink.cpp scenario/stop_reason.cpp scenario/why_it_broke.cpp)
+  scenario/session.cpp scenario/shrink.cpp scenario/why_it_broke.cpp)
 
 # The input and output that `run` adds.
 piece(run-console
@@ -154,8 +154,7 @@ piece(histories
 piece(cli
   cli/console/campaign_progress.cpp cli/console/campaign_table.cpp cli/console/explore_progress.cpp
   cli/console/line_reader.cpp cli/console/shell.cpp cli/console/wal_listing.cpp
-  cli/files/read_trace_file.cpp
-  cli/processes/http_call.cpp cli/processes/members.cpp cli/processes/tutor_process.cpp)
+  cli/files/read_trace_file.cpp cli/processes/tutor_process.cpp)
 
 # The other commands.
 piece(program

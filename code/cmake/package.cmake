@@ -11,9 +11,6 @@ foreach(name core server store net simulation bugs tools)
   endif()
   list(APPEND INSTALLED_COMPONENTS ${name})
   get_target_property(folders raft-${name} RAFT_FOLDERS)
-  if(name STREQUAL "core")
-    list(APPEND folders cluster tracing zoo) # these contain only forwarding headers
-  endif()
   foreach(folder ${folders})
     install(CODE "include([==[${CMAKE_CURRENT_LIST_DIR}/stage_headers.cmake]==])
       raft_stage_headers(${folder} [==[${PROJECT_BINARY_DIR}/package/include/raft]==])"

@@ -30,7 +30,7 @@ struct Attempt {
 enum class NextStep : std::uint8_t {
   wait,
   send,     ///< Start a new attempt. No earlier one can take effect.
-  resend,   ///< Repeat this attempt, if the leader is known to ignore duplicates.
+  resend,   ///< Repeat this attempt. The leader ignores duplicates.
   give_up,  ///< This server's log will never show the outcome.
 };
 

@@ -36,8 +36,6 @@ class InFlight {
   Message message_;
   KnownDigests digests_;
 };
-/// Earlier name of InFlight.
-using Letter = InFlight;
 
 /// How much has happened already of what is bounded.
 struct Spent {

@@ -15,10 +15,6 @@
 #include "node/setup.h"
 #include "trace/event.h"
 
-#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
-#include "compaction/compaction.h"
-#endif  // RAFT_MINIMAL_INCLUDES
-
 namespace raft {
 
 /// What happened inside a node during one step, in order, in the words of the trace.

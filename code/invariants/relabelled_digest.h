@@ -29,11 +29,6 @@
 #include "node/entries.h"
 #include "replication/progress.h"
 
-#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
-#include "election/election.h"
-#include "membership/membership.h"
-#endif  // RAFT_MINIMAL_INCLUDES
-
 namespace raft {
 
 /// Other names for the servers; at first everyone's own.

@@ -16,11 +16,6 @@
 #include "replication/progress.h"
 #include "trace/event.h"
 
-#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
-#include "compaction/compaction.h"
-#include "election/election.h"
-#endif  // RAFT_MINIMAL_INCLUDES
-
 namespace raft {
 
 /// A look at one node. Holds pointers into the node: use it before the node's next step.

@@ -36,9 +36,6 @@ enum class HistoryModel : std::uint8_t {
   txn,        ///< transactions over several keys
 };
 
-/// Earlier name of the error that from_history_lines() returns.
-using HistoryError = Diagnostic;
-
 /// The largest history that is read, in operations, and the longest key or value, in bytes.
 inline constexpr std::size_t largest_history = 1'000'000;
 inline constexpr std::size_t longest_history_text = 10'000;

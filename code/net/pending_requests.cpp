@@ -6,8 +6,8 @@ namespace {
 std::string encode_response(RequestId id, const Result& result) {
   using enum ResponseFrame::Outcome;
   if (!result) {
-    const auto& [kind, message] = result.error();
-    return encode(ResponseFrame{id, kind == Error::Kind::rejected ? rejected : unknown, message});
+    const auto outcome = result.error().kind == Error::Kind::rejected ? rejected : unknown;
+    return encode(ResponseFrame{id, outcome, result.error().message});
   }
   if (result->size() <= max_command_bytes) return encode(ResponseFrame{id, applied, *result});
   return encode(ResponseFrame{id, unknown, "the result is too large to return from the leader"});

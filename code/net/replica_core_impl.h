@@ -98,6 +98,7 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
   ReplicaId self() const { return settings_.log.owner.member; }
   const Configuration& committed_configuration() const;
   ReplicaId leader() const;
+  bool can_reach_leader() const { return !leader_in_doubt_ && reachable_.contains(leader()); }
   bool is_removed(ReplicaId id) const;
   void note_contact(ReplicaId id);
   ServerSet slots_to_dial() const;
@@ -118,7 +119,7 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
   void handle_reply(Reply& reply);
   void run_queries();
   void review_attempts();
-  bool review(InFlight& in_flight);
+  bool review(std::uint64_t sequence, InFlight& in_flight);
   void settle_change();
   void update_peers();
   void report_leader();

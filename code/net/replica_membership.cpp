@@ -1,6 +1,5 @@
 #include "net/replica_membership.h"
 
-#include "coordination/change_queue.h"
 #include "net/address.h"
 
 namespace raft::net {
@@ -73,19 +72,6 @@ std::expected<Reconfigure, std::string> plan_change(const Configuration& current
   const ServerSet voters = current.voters.without(slot_of(id));
   if (voters.empty()) return std::unexpected("cannot remove the last member");
   return Reconfigure{.voters = voters};
-}
-
-std::expected<Reconfigure, std::string> plan_change(const Configuration& current,
-                                                    const Request& request,
-                                                    const std::set<ReplicaId>& reachable) {
-  auto change = plan_change(current, request);
-  if (!change || request.kind == Request::Kind::add_member) return change;
-  ServerSet up;
-  for (const ReplicaId id : reachable) {
-    if (is_member(current, id)) up.add(slot_of(id));
-  }
-  if (coordination::has_quorum(change->voters, up)) return change;
-  return std::unexpected(describe_lost_quorum(request));
 }
 
 std::string describe_lost_quorum(const Request& request) {

@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <expected>
-#include <set>
 #include <string>
 
 #include "membership/configuration.h"
@@ -27,12 +26,6 @@ Members to_members(const Roster& roster, ServerSet slots);
 /// The leader's input for an add_member or remove_member request, or the reason to reject it.
 std::expected<Reconfigure, std::string> plan_change(const Configuration& current,
                                                     const Request& request);
-/// The same, but it also rejects a removal that leaves no reachable majority. It remains for
-/// programs written against 0.2; a replica leaves that check to coordination::ChangeQueue.
-/// @param reachable  the leader and the replicas that it is connected to
-std::expected<Reconfigure, std::string> plan_change(const Configuration& current,
-                                                    const Request& request,
-                                                    const std::set<ReplicaId>& reachable);
 /// The reason to reject a change because too few members respond.
 std::string describe_lost_quorum(const Request& request);
 bool reflects_change(const Configuration& configuration, const Request& request);

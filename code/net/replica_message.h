@@ -6,11 +6,9 @@
 ///            | 1:u8 request:u64 kind:u8 member:u64 bytes:byte*  (a forwarded request)
 ///            | 2:u8 request:u64 outcome:u8 bytes:byte*          (the leader's response)
 ///
-/// The leader copies `request` into its response. If the highest bit is set, the number is an
-/// AttemptTag. Release 5fd52e7f never sets that bit, and gives the number no meaning.
+/// `request` is an AttemptTag, which the leader copies into its response.
 ///
-/// A response to request 0 is a follower's notice that its state machine is far behind. Releases
-/// before 0.8 ignore it.
+/// A response to request 0 is a follower's notice that its state machine is far behind.
 
 #include <cstdint>
 #include <optional>
@@ -43,7 +41,6 @@ struct AttemptTag {
   static AttemptTag make(Term term, std::uint64_t sequence) {
     return {(term.value | 0x8000U) << sequence_bits | AttemptTag{sequence}.sequence()};
   }
-  bool is_valid() const { return value >> 63U != 0; }
   bool has_term(Term term) const { return make(term, value).value == value; }
   std::uint64_t sequence() const { return value & ((std::uint64_t{1} << sequence_bits) - 1); }
 };

@@ -75,13 +75,11 @@ RequestId ReplicaCore::Impl::accept(Request request,
 // It ignores an attempt for an earlier term or run, because it may have accepted a copy then.
 void ReplicaCore::Impl::receive_forwarded(ReplicaId sender, ForwardFrame frame) {
   const AttemptTag tag{frame.id};
-  if (tag.is_valid()) {
-    if (!tag.has_term(led_term_)) return;
-    // Each run of the sender counts from a random number, so the high bits tell the runs apart.
-    const std::uint64_t sequence = tag.sequence();
-    const coordination::AttemptId id{stirred(sender) ^ (sequence >> 24U), sequence, 1};
-    if (!duplicates_.is_new(id, led_term_, sequence - std::min(sequence, max_reordering))) return;
-  }
+  if (led_term_ == Term{} || !tag.has_term(led_term_)) return;
+  // Each run of the sender counts from a random number, so the high bits tell the runs apart.
+  const std::uint64_t sequence = tag.sequence();
+  const coordination::AttemptId id{stirred(sender) ^ (sequence >> 24U), sequence, 1};
+  if (!duplicates_.is_new(id, led_term_, sequence - std::min(sequence, max_reordering))) return;
   accept(std::move(frame.request), PendingRequests::Origin{sender, frame.id, led_term_});
 }
 
@@ -148,7 +146,7 @@ void ReplicaCore::Impl::attempt(RequestId id) {
   if (!knows_leader()) return pending_.retry(id, "no leader");
   // Reads are served here. A request that waits for the connection keeps a known outcome.
   const ReplicaId receiver = request.kind == Request::Kind::read ? self() : leader();
-  if (receiver != self() && (leader_in_doubt_ || !reachable_.contains(receiver))) {
+  if (receiver != self() && !can_reach_leader()) {
     return pending_.retry(id, "the leader is unreachable");
   }
   if (receiver == self() && request.kind == Request::Kind::propose) {
@@ -224,12 +222,12 @@ void ReplicaCore::Impl::review_attempts() {
   if (server_.executed() >= log.start()) applied_term_ = log.term_at(server_.executed());
   if (!std::exchange(review_due_, false) && applied_term_ == before) return;
   attempts_.for_each([this](std::uint64_t sequence, InFlight& in_flight) {
-    if (!review(in_flight)) attempts_.erase(sequence);
+    if (!review(sequence, in_flight)) attempts_.erase(sequence);
   });
 }
 
 // Returns whether the attempt is still in flight.
-bool ReplicaCore::Impl::review(InFlight& in_flight) {
+bool ReplicaCore::Impl::review(std::uint64_t sequence, InFlight& in_flight) {
   PendingRequests::Entry* const entry = pending_.find(in_flight.request);
   if (entry == nullptr) return false;
   // Entries do not name their request, so a replica recognizes only the commands that it appended.
@@ -244,7 +242,14 @@ bool ReplicaCore::Impl::review(InFlight& in_flight) {
     case coordination::NextStep::give_up:
       entry->leader = in_flight.receiver;
       return true;
-    case coordination::NextStep::resend:  // a leader of release 5fd52e7f would perform both copies
+    case coordination::NextStep::resend:
+      if (in_flight.receiver != self() && can_reach_leader()) {
+        const AttemptTag tag = AttemptTag::make(in_flight.attempt.term, sequence);
+        out_.frames.emplace_back(in_flight.receiver,
+                                 encode(ForwardFrame{tag.value, entry->request}));
+        in_flight.attempt.sent_at = now_;
+      }
+      break;
     case coordination::NextStep::wait:
       break;
   }

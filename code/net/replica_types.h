@@ -11,8 +11,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tuple>
-#include <type_traits>
 
 #include "net/tls.h"
 
@@ -86,22 +84,8 @@ struct Error {
   /// stopped or was removed, or the request is invalid.
   bool permanent = false;
 
-  /// Compares `kind` and `message`.
-  friend bool operator==(const Error& a, const Error& b) {
-    return a.kind == b.kind && a.message == b.message;
-  }
-
-  /// @cond
-  // A structured binding has two names: auto [kind, message] = error.
-  template <std::size_t index>
-  auto& get() {
-    return std::get<index>(std::tie(kind, message));
-  }
-  template <std::size_t index>
-  const auto& get() const {
-    return std::get<index>(std::tie(kind, message));
-  }
-  /// @endcond
+  /// Compares all three fields.
+  friend bool operator==(const Error&, const Error&) = default;
 };
 
 /// The state machine's result, or an error.
@@ -118,11 +102,3 @@ struct ReplicaStatus {
 };
 
 }  // namespace raft::net
-
-/// @cond
-template <>
-struct std::tuple_size<raft::net::Error> : std::integral_constant<std::size_t, 2> {};
-template <std::size_t index>
-struct std::tuple_element<index, raft::net::Error>
-    : std::tuple_element<index, std::tuple<raft::net::Error::Kind, std::string>> {};
-/// @endcond

@@ -78,7 +78,6 @@ struct Restored {
 /// All that the input caused has happened. Now comes what follows from all of it together: what can
 /// be committed is committed, and what is committed is executed. More may happen here.
 struct Settling {};
-using StepEnding = Settling;  ///< its earlier name
 
 /// Nothing more happens in this step: what has changed and must be on the disk before the messages
 /// leave is noted in `save`. Whoever hears this sees the node as const: it can tell and send

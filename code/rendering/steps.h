@@ -38,7 +38,6 @@ class Steps {
   auto end() const { return steps_.end(); }
 
   const trace::Flights& flights() const { return flights_; }
-  const trace::Flights& journeys() const { return flights_; }  ///< earlier name of flights()
   Detail detail() const { return detail_; }
   /// Whether the event need not be shown: it is below the detail that is wanted, or it is about a
   /// heartbeat that brought nothing new, or about the answer to one, or about entries that were

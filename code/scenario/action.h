@@ -24,10 +24,6 @@
 #include "simulation/stage.h"
 #include "trace/event.h"
 
-#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
-#include "clients/reads.h"
-#endif  // RAFT_MINIMAL_INCLUDES
-
 namespace raft {
 
 /// What a statement does.

@@ -9,7 +9,6 @@
 #include "rendering/words.h"
 #include "scenario/differences.h"
 #include "scenario/scenario_text.h"
-#include "scenario/stop_reason.h"
 #include "text/counted.h"
 
 namespace raft {
@@ -172,7 +171,7 @@ struct Holds {
   }
   bool operator()(const condition::HasStopped& c) const {
     if (stage.running(c.server)) return false;
-    return !c.why || stop_reason_contains(stage.why_stopped(c.server), *c.why);
+    return !c.why || stage.why_stopped(c.server).contains(*c.why);
   }
   bool operator()(const condition::StartIs& c) const {
     return compares(log_of(stage, c.server).start(), c.relation, c.index);

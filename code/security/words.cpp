@@ -52,10 +52,4 @@ std::string command_in_words(std::string_view command) {
   return request ? with_caller(caller, store::in_words(*request)) : request.error();
 }
 
-std::string question_in_words(std::string_view question) {
-  const auto [caller, bytes] = signed_in(question);
-  const auto asked = store::question_in(bytes);
-  return asked ? with_caller(caller, store::in_words(*asked)) : asked.error();
-}
-
 }  // namespace raft::security

@@ -1,6 +1,6 @@
 #pragma once
 /// @file
-/// A command or question in a few words, for logs and pictures: "alice: greeting=hello". What is
+/// A command in a few words, for logs and pictures: "alice: greeting=hello". What is
 /// secret about users is not in them.
 
 #include <string>
@@ -10,6 +10,5 @@ namespace raft::security {
 
 /// Of a command as it stands in the log (security/guarded_store.h). Takes any bytes.
 std::string command_in_words(std::string_view command);
-std::string question_in_words(std::string_view question);
 
 }  // namespace raft::security

@@ -23,10 +23,6 @@
 #include "node/input.h"
 #include "server/outputs.h"
 
-#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
-#include "clients/reads.h"
-#endif  // RAFT_MINIMAL_INCLUDES
-
 namespace raft {
 
 /// Whether a message belongs to a ReadIndex read. Such a message promises nothing about the log.

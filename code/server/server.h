@@ -53,12 +53,6 @@
 #include "storage/snapshot_recovery.h"
 #include "storage/write_ahead_log.h"
 
-#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
-#include "availability/parallel_write.h"
-#include "clients/reads.h"
-#include "compaction/compaction.h"
-#endif  // RAFT_MINIMAL_INCLUDES
-
 namespace raft {
 
 /// A server made of this node type and this state machine. Not for use from two threads at once.

@@ -135,11 +135,6 @@ void add_bare_library_nodes(std::vector<NodeType>& types) {
 
 }  // namespace
 
-void add_bare_nodes(std::vector<NodeType>& types) {
-  add_naive_nodes(types);
-  add_bare_library_nodes(types);
-}
-
 void add_compacting_nodes(std::vector<NodeType>& types) {
   Chapter<Raft>::add(types, "storage", Hosting::whole);
   WithSafetyRules<CompactingNode>::add(types, "compaction", Hosting::whole);

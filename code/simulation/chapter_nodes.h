@@ -9,8 +9,6 @@
 
 namespace raft {
 
-/// The types of chapters 1 to 6, whose nodes are bare.
-void add_bare_nodes(std::vector<NodeType>& types);
 /// The whole servers of chapters 7 and 8, of chapter 9, and of chapter 10.
 void add_compacting_nodes(std::vector<NodeType>& types);
 void add_reading_nodes(std::vector<NodeType>& types);

@@ -32,10 +32,6 @@
 #include "simulation/host.h"
 #include "simulation/input.h"
 
-#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
-#include "clients/reads.h"
-#endif  // RAFT_MINIMAL_INCLUDES
-
 namespace raft {
 
 /// What the servers on the stage execute commands with.

@@ -12,13 +12,6 @@
 #include "node/effects.h"
 #include "node/input.h"
 
-#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
-#include "availability/leadership_transfer.h"
-#include "availability/parallel_write.h"
-#include "clients/reads.h"
-#include "compaction/compaction.h"
-#endif  // RAFT_MINIMAL_INCLUDES
-
 namespace raft {
 
 /// One input of a server.

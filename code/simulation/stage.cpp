@@ -10,7 +10,6 @@ Stage::Stage(const StageSetup& setup)
     : setup_(setup), random_(setup.seed), invariants_(setup.watched) {
   ensure(setup.node != nullptr, "a stage with a node type");
   ensure(setup.servers >= 1 && setup.servers <= ServerId::highest, "1 to 64 servers");
-  if (!setup.judge) setup_.check_invariants = false;
   if (!setup.demanded.empty()) liveness_.emplace(setup.demanded);
   network_.set_model(setup.network);
   cast_.resize(ServerId::highest);

@@ -57,7 +57,6 @@ struct StageSetup {
   bool record = true;                          ///< write the trace
   bool tally = true;                           ///< keep count of what is sent
   bool check_invariants = true;                ///< check the invariants after every step
-  bool judge = true;                           ///< its earlier name; false in either turns it off
   InvariantSet watched = InvariantSet::all();  ///< those that end the run when broken
   LivenessDemands demanded = {};               ///< these end the run, too, when they are not met
   std::uint64_t bytes_per_snapshot = Setup{}.bytes_per_snapshot;  ///< node/setup.h

@@ -66,14 +66,4 @@ std::expected<Answer, std::string> answer_in(std::string_view bytes) {
   return Answer(std::get<Response>(std::move(outcome->value)));
 }
 
-std::optional<Error> error_in(std::string_view answer) {
-  FieldReader reader(answer);
-  bool failed = false;
-  reader.take(failed);
-  if (!reader.sound() || !failed) return std::nullopt;
-  Error error{};
-  reader.take(error);
-  return reader.at_end() ? std::optional(error) : std::nullopt;
-}
-
 }  // namespace raft::store

@@ -4,7 +4,6 @@
 /// state machine. How, is said in store/fields_as_bytes.h.
 
 #include <expected>
-#include <optional>
 #include <string>
 #include <string_view>
 
@@ -23,7 +22,5 @@ std::string encoded(const Answer& answer);
 std::expected<Request, std::string> request_in(std::string_view bytes);
 std::expected<Question, std::string> question_in(std::string_view bytes);
 std::expected<Answer, std::string> answer_in(std::string_view bytes);
-/// The error that these bytes are, if they are an answer that is one; without reading the rest.
-std::optional<Error> error_in(std::string_view answer);
 
 }  // namespace raft::store

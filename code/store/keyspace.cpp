@@ -9,12 +9,6 @@
 
 namespace raft::store {
 
-const Shared<KeyValue>* KeyHistory::at(Revision revision) const {
-  const auto after = std::ranges::partition_point(
-      changes, [&](const Shared<KeyValue>& one) { return one->mod_revision <= revision; });
-  return after == changes.begin() ? nullptr : &*(after - 1);
-}
-
 Revision Keyspace::revision_in_transaction() const {
   return std::max({revision_, reserved_, history_.empty() ? 0 : history_.back().revision()});
 }

@@ -33,18 +33,6 @@
 
 namespace raft::store {
 
-/// The changes of one key, oldest first. Kept for programs written against earlier releases;
-/// Keyspace uses IndexEntry (store/key_index.h).
-struct KeyHistory {
-  std::string key =
-      {};  // they have it too, but a search would have to go there for each comparison
-  std::vector<Shared<KeyValue>> changes = {};
-
-  std::string_view place() const { return key; }
-  /// The last change up to this revision; null if there is none.
-  const Shared<KeyValue>* at(Revision revision) const;
-};
-
 /// Consecutive changes of the history that are in key order: the tombstones of a deferred delete.
 struct SortedRun {
   Sequence first = 0;

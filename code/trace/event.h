@@ -25,10 +25,6 @@
 #include "node/events.h"
 #include "trace/node_name.h"
 
-#ifndef RAFT_MINIMAL_INCLUDES  // see code/CMakeLists.txt
-#include "clients/reads.h"
-#endif  // RAFT_MINIMAL_INCLUDES
-
 namespace raft {
 
 /// Time on the stage: microseconds since the run began. It passes only when the stage says so.

@@ -9,7 +9,6 @@ listing, a signature, the search, or the address that its entry had in an earlie
 
 import json
 import re
-import sys
 from collections import defaultdict
 from pathlib import Path
 
@@ -19,10 +18,6 @@ from sphinx.application import Sphinx
 from sphinx.environment import BuildEnvironment
 from sphinx.util.docutils import SphinxDirective
 from sphinx.util.nodes import make_refnode
-
-sys.path.append(str(Path(__file__).resolve().parents[2] / "tests/house"))
-
-from include_graph import is_forwarding  # noqa: E402
 
 # Only declarations at namespace scope start in the first column. The second alternative finds a
 # function or a constant, but not a member that is defined outside its class.
@@ -35,7 +30,7 @@ FORWARDING_SCRIPT = Path(__file__).with_name("old_anchors.js")
 
 def names_in(folder: Path) -> list[str]:
     """The headers that the reference lists for this folder."""
-    return sorted(path.name for path in folder.glob("*.h") if not is_forwarding(path))
+    return sorted(path.name for path in folder.glob("*.h"))
 
 
 def declared_in(source: str) -> list[str]:

@@ -30,7 +30,7 @@ def includes(code):
     """How often each folder of C++ includes another: {(from, to): number}, and each one's lines."""
     found, lines = Counter(), Counter()
     for file in sorted(code.rglob("*")):
-        if file.suffix not in (".h", ".cpp", ".js") or include_graph.is_forwarding(file):
+        if file.suffix not in (".h", ".cpp", ".js"):
             continue
         folder = file.relative_to(code).parts[0]
         text = file.read_text(encoding="utf-8")

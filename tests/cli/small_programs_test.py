@@ -74,8 +74,7 @@ class Quick(Comparison):
     def test_the_library_is_asked_for_before_any_output(self):
         for options, scenario in (
                 ("-", "run 1s"), ("- --seeds 2", "node storage"), ("--bug votes-twice", ""),
-                ("-", "node safety without Durability"), ("--node raft --trace x.txt", ""),
-                ("--without ElectionRestriction", "")):
+                ("-", "node safety without Durability"), ("--node raft --trace x.txt", "")):
             with self.subTest(options=options, scenario=scenario):
                 self.assertEqual(result("raft-run", f"run restriction-on {options}", scenario),
                                  ASKS_FOR_RAFT)

@@ -76,18 +76,6 @@ class IncludeGraph(SmallHouse):
         self.write("code/attic/old.h")
         self.assertIn("no place in the list", self.complaints()[0])
 
-    def test_a_forwarding_header_may_include_any_folder(self):
-        text = '/// @file\n/// Forwarding header: moved.\n#include "scenario/scenario.h"\n'
-        self.write("code/attic/old.h", text)
-        self.write("code/simulation/scenario.h", text)
-        self.assertEqual(self.complaints(), [])
-
-    def test_the_library_may_not_include_a_forwarding_header(self):
-        self.write("code/background/log.h", "/// @file\n/// Forwarding header: moved.\n")
-        self.write("code/node/node.h", '#include "background/log.h"\n')
-        (complaint,) = self.complaints()
-        self.assertIn("is a forwarding header", complaint)
-
 
 class StandardHeaders(SmallHouse):
     def complaints(self, text):

@@ -5,9 +5,6 @@ The chapters build on each other, and on nothing else. A folder may include itse
 that stand above it in this list, and no other. What stands above `net` is the libraries
 raft::core, raft::server and raft::store (code/CMakeLists.txt), which need the standard library and
 nothing else. One file of them touches the system: the one that performs disk operations.
-
-A forwarding header keeps an include path of an earlier release working. It may include any folder,
-and only other forwarding headers may include it.
 """
 
 import re
@@ -76,27 +73,18 @@ TOUCHES_THE_SYSTEM = {"code/storage/file_disk.cpp", "code/storage/file_disk_syst
                       "code/plain/security/network.h", "code/plain/security/tls.h"}
 SYSTEM = re.compile(r'^\s*#\s*include\s*<([^>]+)>', re.MULTILINE)
 INCLUDE = re.compile(r'^\s*#\s*include\s*"([^"]+)"', re.MULTILINE)
-FORWARDING = "/// Forwarding header:"
-
-
-def is_forwarding(file):
-    """Whether `file` is a forwarding header, which its opening comment declares."""
-    return (file.suffix == ".h" and file.is_file()
-            and f"/// @file\n{FORWARDING}" in file.read_text(encoding="utf-8"))
 
 
 def complaints(code):
     """A sentence for each include that goes the wrong way below the folder `code`."""
     found = []
     for folder in sorted(p for p in code.iterdir() if p.is_dir() and any(p.iterdir())):
-        if all(is_forwarding(file) for file in folder.iterdir()):
-            continue
         if folder.name not in ORDER:
             found.append(f"code/{folder.name} has no place in the list of {__file__}")
             continue
         allowed = ORDER[: ORDER.index(folder.name) + 1]
         for file in sorted(folder.rglob("*")):
-            if file.suffix in (".h", ".cpp") and not is_forwarding(file):
+            if file.suffix in (".h", ".cpp"):
                 name = f"code/{file.relative_to(code)}"
                 found += wrong_includes(code, file, name, allowed)
                 if folder.name in STANDARD_ONLY and name not in TOUCHES_THE_SYSTEM:
@@ -119,7 +107,7 @@ def service_complaints(code):
         name = f"code/{file.relative_to(code)}"
         if file.is_dir() and len(list(file.iterdir())) > MAX_SERVICE_FILES:
             yield f"{name} has more than {MAX_SERVICE_FILES} files; split it"
-        if file.suffix not in (".h", ".cpp") or is_forwarding(file):
+        if file.suffix not in (".h", ".cpp"):
             continue
         folder = file.relative_to(service).parts[0]
         if folder not in SERVICE_ORDER:
@@ -143,9 +131,6 @@ def wrong_includes(code, file, name, allowed):
             continue  # each version must build with a bare g++ command
         if "/" not in match[1] or target == "..":
             yield f'{name}:{line}: "{match[1]}" does not say its folder; write "folder/file.h"'
-        elif is_forwarding(code / match[1]):
-            yield (f'{name}:{line}: "{match[1]}" is a forwarding header; include the header that '
-                   f'it names')
         elif target not in allowed:
             yield (f'{name}:{line}: "{match[1]}" goes the wrong way: {allowed[-1]} may include '
                    f'only {", ".join(allowed)}')

@@ -32,8 +32,6 @@ ANALYZER_LIMIT = ("-Xclang", "-analyzer-config", "-Xclang", "max-nodes=10000")
 # The static analyzer takes as long as all the other checks, so it is a separate pass.
 ANALYZER_CHECKS = "--checks=-*,clang-analyzer-*"
 OTHER_CHECKS = "--checks=-clang-analyzer-*"
-# A forwarding header declares nothing, so only these checks can apply to it.
-INCLUDE_CHECKS = "--checks=-*,bugprone-suspicious-include,readability-duplicate-include"
 # A folder with this many new sources gets a unit of its own. Names clash between such folders, and
 # splitting one huge unit after each clash is slow.
 MIN_SOURCES_PER_FOLDER = 3
@@ -74,11 +72,6 @@ def flags_for(file: Path, database: dict[Path, Flags]) -> Flags:
 
     flags = database[max(database, key=closeness)]
     return tuple(flag for flag in flags if file.suffix != ".c" or not flag.startswith("-std="))
-
-
-def is_forwarding_header(file: Path) -> bool:
-    return file.suffix == ".h" and all(re.match(rb"\s*(#include|#pragma|//|$)", line)
-                                       for line in file.read_bytes().splitlines())
 
 
 def setup_digest(root: Path) -> str:
@@ -152,12 +145,10 @@ def jobs(root: Path, names: Sequence[str], _: Path,
         folder = file.parent if sources[file.parent] >= MIN_SOURCES_PER_FOLDER else None
         alone = file.suffix == ".c" or ENTRY_POINT.search(file.read_bytes())
         include_path = tuple(flag for flag in flags if flag.startswith("-I"))
-        key = file if alone else (include_path, folder, is_forwarding_header(file))
+        key = file if alone else (include_path, folder)
         units.setdefault(key, []).append(file)
     check = Tidy(root, checked, setup_digest(root)).check
     if analyzer:
         return [partial(check, files, ANALYZER_CHECKS) for files in units.values()
                 if any(file.suffix in (".c", ".cpp") for file in files)]
-    return [partial(check, files,
-                    INCLUDE_CHECKS if is_forwarding_header(files[0]) else OTHER_CHECKS)
-            for files in units.values()]
+    return [partial(check, files, OTHER_CHECKS) for files in units.values()]

@@ -232,8 +232,21 @@ TEST(ReplicaCore, does_not_forward_to_a_leader_that_has_restarted) {
   EXPECT_EQ(cluster.call(leader % 3 + 1, command("x")), "1");
 }
 
-// That release keeps a request's number for all of its attempts.
-TEST(ReplicaCore, filters_duplicates_except_for_those_of_release_5fd52e7f) {
+TEST(ReplicaCore, resends_a_forwarded_command_that_was_lost) {
+  Cluster cluster;
+  const ReplicaId leader = cluster.leader();
+  const ReplicaId follower = leader % 3 + 1;
+  ASSERT_EQ(cluster.call(follower, command("x")), "1");
+  const std::uint64_t term = cluster.processes.at(leader).core->status().term;
+  cluster.isolated = {follower};
+  const std::size_t lost = cluster.submit(follower, command("y"));
+  cluster.run(2);
+  cluster.isolated.clear();
+  EXPECT_EQ(cluster.wait(lost), "2");
+  EXPECT_EQ(cluster.processes.at(leader).core->status().term, term);
+}
+
+TEST(ReplicaCore, performs_only_the_first_copy_of_an_attempt_for_its_term) {
   Cluster cluster;
   const ReplicaId leader = cluster.leader();
   ReplicaCore& core = *cluster.processes.at(leader).core;
@@ -247,8 +260,7 @@ TEST(ReplicaCore, filters_duplicates_except_for_those_of_release_5fd52e7f) {
     forward(AttemptTag::make({term.value - 1}, 8).value, "earlier term");
   }
   cluster.run(10);
-  EXPECT_THAT(cluster.processes.at(leader).journal.commands,
-              testing::ElementsAre("untagged", "tagged", "untagged"));
+  EXPECT_THAT(cluster.processes.at(leader).journal.commands, testing::ElementsAre("tagged"));
 }
 
 TEST(ReplicaCore, adds_a_member_that_catches_up_from_a_snapshot) {

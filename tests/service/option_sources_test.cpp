@@ -1,6 +1,6 @@
 // The functions that release 8a6770fb offered to programs that use CLI11.
 
-#include "service/option_sources.h"
+#include "service/app/option_sources.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -11,7 +11,7 @@
 #include <fstream>
 #include <string>
 
-#include "service/tls_options.h"
+#include "service/tls/tls_options.h"
 
 namespace raft::service {
 namespace {

@@ -107,7 +107,6 @@ Examples:
 void add_bugs(CLI::App& app, Chosen& chosen) {
   const auto options = std::make_shared<BugsOptions>();
   CLI::App& command = *app.add_subcommand("bugs", "List the known bugs that you can enable");
-  command.alias("zoo");  // its name in the first release
   command.footer(bugs_examples);
   command.add_option("BUG", options->bug, "Name of the bug to describe (default: list all)");
   choose(command, chosen, options, bugs_command);

@@ -177,13 +177,6 @@ std::string campaign_json(const CampaignPlan& plan, const CampaignResult& result
   for (std::size_t i = 0; i < result.tally.background_faults.size(); ++i) {
     lived_with[background_faults()[i].name] = result.tally.background_faults[i];
   }
-  // Keys of the first release. Adding one invalidates `kinds` and `lived_with`.
-  json["hardships"] = nlohmann::ordered_json(lived_with);
-  for (const auto& [earlier, name] :
-       {std::pair{"messages doubled by hand", "messages duplicated by hand"},
-        std::pair{"changes by short reigns", "changes by brief leaders"}}) {
-    json["troubles"][earlier] = json["troubles"].value(name, std::uint64_t{0});
-  }
   json["failures"] = nlohmann::ordered_json::array();
   if (result.failed) json["failures"].push_back(failure_of(*result.failed, shortened, file));
   return json.dump(2) + "\n";

@@ -10,13 +10,6 @@
 #include "invariants/rules.h"
 
 namespace raft {
-namespace {
-
-bool is_library_rule_name(const std::string& rule) {
-  return !rule.empty() && rule[0] >= 'A' && rule[0] <= 'Z';
-}
-
-}  // namespace
 
 std::expected<const NodeType*, std::string> chosen_node(const NodeChoice& choice,
                                                         std::string_view otherwise) {
@@ -24,12 +17,7 @@ std::expected<const NodeType*, std::string> chosen_node(const NodeChoice& choice
     std::vector<std::string> rules;
     std::istringstream names(choice.without);
     for (std::string rule; std::getline(names, rule, ',');) rules.push_back(rule);
-    auto found = find_node_variant(choice.node.empty() ? otherwise : choice.node, rules);
-    if (found || !choice.node.empty() || plain_source(otherwise).empty()) return found;
-    // Released commands name the library's rules for scenarios that now use a plain node.
-    if (!std::ranges::all_of(rules, is_library_rule_name)) return found;
-    const auto library = find_node_variant(otherwise.substr(otherwise.find('-') + 1), rules);
-    return library ? library : found;
+    return find_node_variant(choice.node.empty() ? otherwise : choice.node, rules);
   }
   if (!choice.without.empty()) {
     return std::unexpected("--bug cannot be combined with --without; remove one of them");

@@ -8,7 +8,6 @@
 #include "cli/console/demo_tables.h"
 #include "cli/console/exit_code.h"
 #include "cli/console/refuse.h"
-#include "cli/console/server_table.h"
 #include "cli/files/trace_file.h"
 #include "rendering/words.h"
 #include "text/lines.h"
@@ -102,11 +101,6 @@ void Telling::show(const Trace& run, Detail detail) {
   fmt::print("{}", run_table(run, screen(), detail));
 }
 
-void Telling::show_servers(const Stage& stage) {
-  begin(Block::table);
-  fmt::print("{}", server_table(stage, screen()));
-}
-
 void Telling::show_logs(const Stage& stage) {
   std::vector<std::vector<std::string>> rows = {{"", "role", "term", "commit"}};
   for (const ServerId server : stage.servers()) {
@@ -119,16 +113,6 @@ void Telling::show_logs(const Stage& stage) {
       if (row.size() > rows.front().size()) rows.front().push_back("index " + to_string(index));
     }
     rows.push_back(std::move(row));
-  }
-  table(rows);
-}
-
-void Telling::show_votes(const Stage& stage) {
-  std::vector<std::vector<std::string>> rows = {{"", "role", "term", "voted for"}};
-  for (const ServerId server : stage.servers()) {
-    const auto [term, vote] = stage.view(server).term_and_vote;
-    rows.push_back({to_string(server), role_or_crashed(stage, server), to_string(term),
-                    vote ? to_string(*vote) : "none"});
   }
   table(rows);
 }

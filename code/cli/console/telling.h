@@ -51,8 +51,8 @@ class Telling {
   /// One line of a timeline: the simulated time, and what happened then.
   void event(VirtualTime at, std::string_view text);
 
-  /// What is said and claimed from here on is also a caption in the trace of this stage, until
-  /// new_stage(); so the trace tells the story by itself. The stage must outlive the telling.
+  /// What is said and claimed from here on is also a caption in the trace of this stage, so the
+  /// trace tells the story by itself. The stage must outlive the telling.
   void about(const Stage& stage) { stage_ = &stage; }
 
   /// What happened on the stage since the last show() or skip(), as a table with a column for each
@@ -63,17 +63,8 @@ class Telling {
   void show(const Trace& run, Detail detail);
   /// What happened until now need not be shown.
   void skip(const Stage& stage) { seen_ = stage.trace().events.size(); }
-  /// From here on another stage is looked at.
-  void new_stage() {
-    seen_ = 0;
-    stage_ = nullptr;
-  }
-  /// Each server's role, term, vote, log and commit index now, as a table.
-  void show_servers(const Stage& stage);
   /// Each server's role, term, commit index and whole log, with one column per log index.
   void show_logs(const Stage& stage);
-  /// Each server's role, term and vote.
-  void show_votes(const Stage& stage);
 
   /// Something that the demo promises, with a mark that says whether it is so. If it is not, the
   /// demo fails.

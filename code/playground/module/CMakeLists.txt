@@ -81,8 +81,7 @@ target_precompile_headers(simulator PRIVATE <fmt/format.h> <fmt/ranges.h> <nlohm
 target_compile_options(simulator PUBLIC "SHELL:-Xclang -fno-pch-timestamp")
 # Nothing here prints a fraction, and the C++ locale is a third of the module if fmt may ask for it.
 target_compile_definitions(simulator PUBLIC FMT_HEADER_ONLY FMT_STATIC_THOUSANDS_SEPARATOR=','
-  FMT_USE_LOCALE=0 FMT_USE_FLOAT=0 FMT_USE_DOUBLE=0 FMT_USE_LONG_DOUBLE=0 JSON_NOEXCEPTION
-  RAFT_MINIMAL_INCLUDES)
+  FMT_USE_LOCALE=0 FMT_USE_FLOAT=0 FMT_USE_DOUBLE=0 FMT_USE_LONG_DOUBLE=0 JSON_NOEXCEPTION)
 # A reactor is a library: it has no main. The stack is first in memory, so that an overflow is a trap
 # and not a broken heap.
 target_link_options(simulator PUBLIC -mexec-model=reactor -Wl,--strip-all -Wl,--gc-sections

@@ -1,7 +1,7 @@
 # Programs whose own Boost or standard library differs from the usual one. host_test.py runs them.
 cmake_minimum_required(VERSION 3.25)
 project(host LANGUAGES CXX)
-find_package(raft 0.1 REQUIRED COMPONENTS net)
+find_package(raft REQUIRED COMPONENTS net)
 
 set(OTHER_BOOST "" CACHE PATH "A directory that contains boost/")
 if(OTHER_BOOST)

@@ -7,6 +7,7 @@ set(RAFT_SOURCE "" CACHE PATH "Where Raft's sources are; empty: an installed Raf
 if(RAFT_SOURCE)
   add_subdirectory(${RAFT_SOURCE} raft)
 else()
+  # The manual of 0.8 asked for this version, so the package must satisfy it.
   find_package(raft 0.1 REQUIRED COMPONENTS core server simulation tools)
 endif()
 
