@@ -70,23 +70,7 @@ html_js_files = [(name, {"defer": "defer"})
                  for name in ("predictions.js", "edges.js", "listings.js", "playgrounds.js",
                               "terms.js", "present.js")]
 templates_path = ["_templates"]
-# The addresses of deleted pages redirect to their replacements. An anchor in the old address takes
-# the place of the one here.
-MOVED_PAGES = {
-    "docs/how-we-know": "chapters/14-testing/chapter",
-    "docs/member-simulation": "chapters/14-testing/chapter",
-    "docs/the-guard": "docs/security",
-    "docs/small-types": "docs/parts",
-    "docs/one-page": "docs/clauses",
-    "docs/claims": "docs/clauses",
-    "docs/mutation": "docs/contributing",
-    "docs/server-ids-and-corrupt-messages": "docs/parts",
-    "docs/operations/index": "docs/service#operations-manual",
-    "docs/operations/moving-members":
-        "docs/operations/replacing-a-member#moving-members-to-new-addresses",
-}
-html_context["moved_pages"] = MOVED_PAGES
-html_additional_pages = {"index": "to-the-book.html", **dict.fromkeys(MOVED_PAGES, "moved.html")}
+html_additional_pages = {"index": "to-the-book.html"}
 html_show_sphinx = False
 html_show_copyright = False
 html_copy_source = False

@@ -4,10 +4,9 @@
     ```
 
 A C++ name that the reference does not describe leads to its header's line in such a list: from a
-listing, a signature, the search, or the address that its entry had in an earlier release.
+listing, a signature or the search.
 """
 
-import json
 import re
 from collections import defaultdict
 from pathlib import Path
@@ -25,7 +24,6 @@ DECLARATION = re.compile(r"""
     ^(?:struct|class|enum\ class|concept|using)\ (?:\[\[\w+\]\]\ )?(\w+)\b(?!;|::)
   | ^(?!template|namespace|using|static_assert)[\w[][^(={\n]*\ (?!operator)(\w+)(?:[({]|\ =)
     """, re.MULTILINE | re.VERBOSE)
-FORWARDING_SCRIPT = Path(__file__).with_name("old_anchors.js")
 
 
 def names_in(folder: Path) -> list[str]:
@@ -56,10 +54,7 @@ class Headers(SphinxDirective):
             items += nodes.list_item("", nodes.paragraph("", "", link), ids=[anchor],
                                      classes=["header-line"], header=path,
                                      declared=declared[anchor])
-        script = FORWARDING_SCRIPT.read_text(encoding="utf-8")
-        self.env.note_dependency(str(FORWARDING_SCRIPT))
-        call = f"forwardOldAnchor({json.dumps(declared)});"
-        return [items, nodes.raw("", f"<script>{script}{call}</script>", format="html")]
+        return [items]
 
 
 def places(env: BuildEnvironment) -> dict[str, tuple[str, str]]:

@@ -14,7 +14,6 @@ from sphinx import addnodes
 from sphinx.application import Sphinx
 
 CROSS_REFERENCE = re.compile(r"[^#:]*#document-([^#]+)(?:#(.+))?")
-RAW_ANCHOR = re.compile(r'<span id="([^"]+)">')
 RELATIVE_LINK = re.compile(r'(<a\b[^>]*?) href="(?![a-z]+:)([^"#]*)([^"]*)"')
 
 
@@ -45,13 +44,6 @@ def make_ids_unique(doctree: nodes.document) -> dict[tuple[str, str], str]:
             renamed.setdefault((document, name), node["ids"][position])
         if isinstance(node, nodes.section):  # Sphinx's own anchor comes before the page break
             renamed.setdefault((document, ""), node["ids"][0])
-    # Anchors in raw HTML only keep old web links working, and must not shadow a section.
-    for _, node in elements(doctree):
-        anchor = RAW_ANCHOR.fullmatch(node.astext()) if isinstance(node, nodes.raw) else None
-        if anchor and seen[anchor[1]]:
-            node[:] = [nodes.Text("<span>")]
-        elif anchor:
-            seen[anchor[1]] += 1
     return renamed
 
 

@@ -7,8 +7,7 @@ must list.
 Every declaration needs a description. If docs/reference/descriptions.toml has a table for the
 header, that replaces all of the header's comments.
 
-The header's line on the page of its folder (headers.py) links here. That line has the anchors of
-the header's declarations, and forwards a visitor who arrives at one.
+The header's line on the page of its folder (headers.py) links here.
 """
 
 import tomllib
@@ -68,8 +67,7 @@ class PublicHeader(SphinxDirective):
         for link in box.findall(addnodes.pending_xref):
             if link.get("refdomain") == "cpp":
                 link["public_page"] = self.env.docname
-        anchors = [anchor for node in box.findall(nodes.Element) for anchor in node["ids"]]
-        self.env.metadata[self.env.docname].setdefault("public_headers", {})[path] = anchors
+        self.env.metadata[self.env.docname].setdefault("public_headers", []).append(path)
         return [box]
 
     def describe(self, box: nodes.Element, table: dict[str, str | list[str]] | None) -> None:
@@ -88,16 +86,14 @@ class PublicHeader(SphinxDirective):
 def link_public_headers(app: Sphinx, doctree: nodes.document, page: str) -> None:
     if not page.startswith("docs/reference/"):
         return
-    public = {path: (home, anchors) for home, data in app.env.metadata.items()
-              for path, anchors in data.get("public_headers", {}).items()}
+    public = {path: home for home, data in app.env.metadata.items()
+              for path in data.get("public_headers", [])}
     for item in doctree.findall(nodes.list_item):
         if item.get("header") in public:
-            home, (top, *anchors) = public[item["header"]]
+            home = public[item["header"]]
             title = nodes.Text(app.env.titles[home].astext())
-            link = make_refnode(app.builder, page, home, top, title)
+            link = make_refnode(app.builder, page, home, nodes.make_id(item["header"]), title)
             item[0] += [nodes.Text(" is public. See "), link, nodes.Text(".")]
-            item[0]["ids"] = anchors
-            item["classes"].append("moved-header")
 
 
 def forget_declarations(_: Sphinx, env: BuildEnvironment, pages: list[str]) -> None:

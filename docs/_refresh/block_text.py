@@ -278,12 +278,10 @@ class BlockText:
         return paragraphs(caption and f"**{caption}**", bullets(links))
 
     def headers(self, block: Block) -> str:
-        """The anchors are for links from earlier releases."""
         folder = ROOT / "code" / block.argument
         if not folder.is_dir():
             raise ValueError(f"there is no folder code/{block.argument}")
-        return bullets(f'<a name="{folder.name}{name.replace(".", "")}"></a>'
-                       + self.link(f"`{folder.name}/{name}`", folder / name)
+        return bullets(self.link(f"`{folder.name}/{name}`", folder / name)
                        for name in headers.names_in(folder))
 
     def public_header(self, block: Block) -> str:

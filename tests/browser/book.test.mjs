@@ -183,24 +183,18 @@ inBook('the index has the ideas, and links to the C++ names', 'docs/preface.html
     await page.waitForSelector('.index-entries a[href*="become_leader"]');
   });
 
-inBook('the old address of Replica leads to the top of its page', 'docs/reference/index.html', {},
+inBook("a public header's line leads to its declarations", 'docs/reference/net.html', {},
   async (page) => {
-    const hash = '#_CPPv4N4raft3net7ReplicaE';
-    await page.goto(new URL(`net.html${hash}`, page.url()).href, { waitUntil: 'commit' });
-    await page.waitForURL((url) => url.href.endsWith(`/replica.html${hash}`));
-    const names = await page.locator('.sig-name').allTextContents();
+    await page.click('#net-replica-h a:not(.download)');
+    await page.waitForURL((url) => url.href.endsWith('/replica.html#net-replica-h'));
+    const names = await page.locator(':target .sig-name').allTextContents();
     assert.deepEqual(names.slice(0, 3), ['Replica', 'Callback', 'start']);
   });
 
-inBook('the old address of an internal declaration leads to its header',
-  'docs/reference/index.html', {}, async (page) => {
-    const start = page.url();
-    for (const hash of ['_CPPv4N4raft3net6DialerE', 'classraft_1_1net_1_1Dialer', 'net-dialer-h']) {
-      await page.goto(start);
-      await page.goto(new URL(`net.html#${hash}`, start).href);
-      const link = await page.locator('li:target a').getAttribute('href');
-      assert.match(readFileSync(join(book, 'docs/reference', link), 'utf8'), /class Dialer /);
-    }
+inBook("an internal header's line links to its source", 'docs/reference/net.html',
+  { hash: '#net-dialer-h' }, async (page) => {
+    const link = await page.locator('li:target a').getAttribute('href');
+    assert.match(readFileSync(join(book, 'docs/reference', link), 'utf8'), /class Dialer /);
   });
 
 inBook("an old header's members have their descriptions in place of its comments",
@@ -375,19 +369,6 @@ inBook('a figure is cited by its number', membership, {}, async (page) => {
   const number = page.locator(`[id="${place}"] .item-number`);
   assert.equal(await cited.innerText(), await number.innerText());
 });
-
-for (const [old, hash, now] of [
-  ['moving-members', '', 'operations/replacing-a-member.html#moving-members-to-new-addresses'],
-  ['index', '#production-checklist', 'service.html#production-checklist'],
-]) {
-  inBook(`the old address ${old}.html${hash} leads to its section`, 'search.html', {},
-    async (page) => {
-      const address = pathToFileURL(join(book, `docs/operations/${old}.html`)).href + hash;
-      await page.goto(address, { waitUntil: 'commit' });
-      await page.waitForURL(`**/docs/${now}`);
-      await page.locator('section:target').waitFor();
-    });
-}
 
 const pages = ['docs/index', 'docs/preface', 'docs/glossary', 'docs/clauses',
   'docs/exercises', 'docs/reference/election', 'docs/scenario-language', 'docs/architecture',
