@@ -15,8 +15,7 @@ jobs:
     uses: ./.github/workflows/ci.yml
     with: # all of tests/runner/tiers.toml
       groups: >-
-        [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25,
-        26]
+        [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23]
 
   no-root: # ./learn as an ordinary user, with only micromamba
     runs-on: ubuntu-24.04

@@ -15,7 +15,9 @@ MAX_NESTING = 3
 BOOK_ENTRIES = (".ci", ".devcontainer", ".github", "CHANGELOG.md", "CMakePresets.json",
                 "CONTRIBUTING.md", "Dockerfile", "build", "chapters", "code", "diagrams", "docs",
                 "environment.yml", "examples", "exercises", "learn", "tests")
-BOOK_FILE = re.compile(r"/tests/compat/|/(\d\d-[\w-]+|own-raft)/(starter|solution)s?/")
+# A clone of release 0.8 has the fixtures in tests/compat/.
+BOOK_FILE = re.compile(r"/tests/(compat|stored_data)/"
+                       r"|/(\d\d-[\w-]+|own-raft)/(starter|solution)s?/")
 
 
 def inside(folder: PurePosixPath, entries: Sequence[Entry]) -> list[Entry]:

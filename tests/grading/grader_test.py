@@ -96,8 +96,9 @@ class Unpacking(InClassroom):
         self.assert_malformed(self.room.add("b", two), "Found different versions")
 
     def test_the_repositorys_own_test_data_is_not_a_submission(self):
-        clone = self.room.add("a", inside("raft/tests/compat/0.1/my", ANSWERS))
-        self.assert_malformed(clone, "no exercise files")
+        for folder in ("compat", "stored_data"):
+            clone = self.room.add(folder, inside(f"raft/tests/{folder}/0.1/my", ANSWERS))
+            self.assert_malformed(clone, "no exercise files")
 
     def test_a_wrong_name_is_pointed_out(self):
         misnamed = {EXERCISES["1.2"].name + "/answers.docx": "x"}

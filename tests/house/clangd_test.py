@@ -19,8 +19,8 @@ SAMPLE = [
     "code/plain/availability/server.cpp",
     "tests/store/alarms_test.cpp",
 ]
-# Not meant to compile as they are: misused parts, and programs for the headers of old releases.
-EXCLUDED = ("tests/node/part_checks/", "tests/compat/")
+# Not meant to compile as they are: misused parts.
+EXCLUDED = ("tests/node/part_checks/",)
 
 
 def two_files_per_folder(folders):

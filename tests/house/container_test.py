@@ -76,7 +76,7 @@ class Checkout(InAFolder):
     @unittest.skipUnless(shutil.which("git"), "git is not installed")
     def test_git_for_windows_changes_no_script_or_fixture(self):
         names = ["learn", "Dockerfile", "diagrams/02-election/first-leader.raft",
-                 "tests/fuzz/corpus/http/get", "tests/compat/8a6770fb/format-1/three.backup"]
+                 "tests/fuzz/corpus/http/get", "tests/stored_data/8a6770fb/format-1/three.backup"]
         self.assertIn(b"\r\n", (ROOT / "tests/fuzz/corpus/http/get").read_bytes())
         for name in (".gitattributes", *names):
             (self.folder / name).parent.mkdir(parents=True, exist_ok=True)

@@ -25,8 +25,6 @@ from new_files import new_files
 
 ROOT = HERE.parents[1]
 BASELINE = "8a6770fb"
-# These name the folders of frozen fixtures in tests/compat/.
-RELEASES = ("7a99c81", "8a6770fb", "5fd52e7f", "94f2edb6")
 
 
 def check_files(root: Path, names: Sequence[str], checks: Sequence[Check]) -> bool:
@@ -79,8 +77,7 @@ def parse_arguments(arguments: Sequence[str], root: Path) -> argparse.Namespace:
     return options
 
 
-def main(arguments: Sequence[str], root: Path = ROOT, baseline: str = BASELINE,
-         releases: Sequence[str] = RELEASES) -> int:
+def main(arguments: Sequence[str], root: Path = ROOT, baseline: str = BASELINE) -> int:
     options = parse_arguments(arguments, root)
     requested = [str(file.resolve().relative_to(root)) for file in options.files]
     try:
@@ -88,7 +85,7 @@ def main(arguments: Sequence[str], root: Path = ROOT, baseline: str = BASELINE,
         install_npm_packages()
         if options.self_test:
             return 0 if self_test() else 1
-        new = new_files(root, baseline, releases)
+        new = new_files(root, baseline)
         for name in requested:
             if name not in new:
                 print(f"{name}: not checked, because it is exempt or ignored by Git")

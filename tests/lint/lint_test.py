@@ -53,7 +53,6 @@ OLD = {
 CLEAN = {
     "code/clean.cpp": '#include "old.h"\n\nint answer() { return ANSWER + first(nullptr); }\n',
     "code/same_name.cpp": "int answer() { return 0; }\n",
-    "code/forwarding.h": '#pragma once\n#include "old.h"\n',
     "tests/old.h": '#pragma once\n#include "raft/old.h"\n',
     "tools/clean.py": "import old\n\nFOUR: int = old.twice(2)\n",
     "tools/clean.sh": "#!/bin/sh\n. ./old.sh\n",
@@ -120,7 +119,7 @@ class ConfiguredTest(RepositoryTest):
         with contextlib.redirect_stdout(printed), contextlib.redirect_stderr(printed):
             try:
                 status = lint.main([*options, *(str(self.root / name) for name in names)],
-                                   self.root, self.baseline, [])
+                                   self.root, self.baseline)
             except SystemExit as usage_error:
                 status = usage_error.code
         return status, printed.getvalue()
@@ -291,10 +290,10 @@ class Exemptions(RepositoryTest):
             self.commit()
         self.write(changes[-1])
         status = self.git("status", "--porcelain")
-        self.assertEqual(new_files(self.root, self.baseline, [self.baseline]), expected)
+        self.assertEqual(new_files(self.root, self.baseline), expected)
         self.assertEqual(self.git("status", "--porcelain"), status)
         self.commit()
-        self.assertEqual(new_files(self.root, self.baseline, [self.baseline]), expected)
+        self.assertEqual(new_files(self.root, self.baseline), expected)
 
     def test_an_added_file_is_new_unless_ignored(self):
         self.assert_new_after([{"b.h": numbered("pear"), "build/c.h": numbered("plum")}], ["b.h"])
@@ -317,7 +316,7 @@ class Exemptions(RepositoryTest):
         self.assert_new_after(
             [{"b.h": numbered("pear")}, {"b.h": None, "c.h": numbered("pear")}], ["c.h"])
 
-    def test_a_forwarding_header_is_new_and_the_moved_file_is_exempt(self):
+    def test_a_file_at_the_old_path_is_new_and_the_moved_file_is_exempt(self):
         self.assert_new_after([{"a.h": '#include "b.h"\n', "b.h": numbered("apple", 3)}], ["a.h"])
 
     def test_a_move_may_take_two_commits(self):
@@ -332,13 +331,6 @@ class Exemptions(RepositoryTest):
     def test_a_restored_file_is_exempt(self):
         self.assert_new_after([{"a.h": None}, {"a.h": numbered("apple")}], [])
 
-    def test_a_fixture_is_exempt_only_if_verbatim_and_in_its_release_folder(self):
-        folder = f"tests/compat/{self.baseline}"
-        self.assert_new_after(
-            [{f"{folder}/frozen.h": numbered("apple"), f"{folder}/edited.h": numbered("apple", 1),
-              "tests/compat/misplaced.h": numbered("apple")}],
-            [f"{folder}/edited.h", "tests/compat/misplaced.h"])
-
     def test_a_fixture_does_not_take_the_exemption_from_its_original(self):
         self.assert_new_after(
             [{f"tests/compat/{self.baseline}/a.h": numbered("apple"), "a.h": numbered("pear")}], [])
@@ -348,11 +340,11 @@ class Exemptions(RepositoryTest):
         self.commit()
         self.git("clone", "--depth=1", self.root.as_uri(), self.scratch / "shallow")
         with self.assertRaisesRegex(LintError, "git fetch --unshallow"):
-            new_files(self.scratch / "shallow", self.baseline, [])
+            new_files(self.scratch / "shallow", self.baseline)
 
     def test_a_source_archive_fails_with_the_remedy(self):
         with self.assertRaisesRegex(LintError, "Run it in a clone"):
-            new_files(self.scratch, self.baseline, [])
+            new_files(self.scratch, self.baseline)
 
 
 class Apt(unittest.TestCase):

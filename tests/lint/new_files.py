@@ -2,24 +2,21 @@
 
 A file that exists at the baseline commit is exempt, however much it is edited. The exemption
 follows the file when it moves: Git must recognize the move, so at least half of the content has to
-survive the commit that moves it. A file that later takes the old path, such as a forwarding
-header, is new. So is a copy of an exempt file.
-
-A frozen fixture is exempt too: a file under tests/compat/, in a folder named after a release, whose
-exact content is part of that release.
+survive the commit that moves it. A file that later takes the old path is new. So is a copy
+of an exempt file.
 
 A reader's work in my/ is not part of the project, even if it is committed.
 """
 
 import os
 import tempfile
-from collections.abc import Sequence
 from itertools import pairwise
 from pathlib import Path
 
 from commands import LintError, output, run
 
-FIXTURES = "tests/compat/"
+# Past commits put copies of exempt files here, which Git would take for moves.
+PAST_COPIES = "tests/compat/*/*"
 READERS_WORK = "my/"
 
 
@@ -53,7 +50,7 @@ class Repository:
     def departures(self, before: str, after: str) -> dict[str, str | None]:
         """Maps each file that left its path to its new path, or to None if it was deleted."""
         fields = iter(self.git("diff-tree", "-r", "-z", "--name-status", "--find-copies", "-l0",
-                               "--diff-filter=CDR", before, after, "--", f":!{FIXTURES}*/*",
+                               "--diff-filter=CDR", before, after, "--", f":!{PAST_COPIES}",
                                f":!{READERS_WORK}").split("\0")[:-1])
         departed: dict[str, str | None] = {}
         for status in fields:
@@ -89,31 +86,22 @@ def baseline_files(repository: Repository, baseline: str, snapshot: str) -> set[
     return paths | {path for path, _ in original.items() & repository.files(snapshot).items()}
 
 
-def frozen_fixtures(repository: Repository, release: str, files: dict[str, str]) -> set[str]:
-    released = set(repository.files(release).values())
-    return {path for path, content in files.items()
-            if path.startswith(FIXTURES) and f"/{release}/" in path and content in released}
-
-
-def require_history(root: Path, commits: Sequence[str]) -> None:
+def require_history(root: Path, baseline: str) -> None:
     if not (root / ".git").exists():
         raise LintError(f"{root} is not a Git clone. The linter needs the history to tell which "
                         "files are new. Run it in a clone of the repository.")
     output(["git", "rev-parse", "HEAD"], root)  # reports problems such as an untrusted owner
-    for commit in commits:
-        if run(["git", "cat-file", "-e", f"{commit}^{{commit}}"], root).returncode != 0:
-            raise LintError(f"Commit {commit} is missing from this clone. The linter needs it to "
-                            "tell which files are new. Run `git fetch --unshallow`.")
+    if run(["git", "cat-file", "-e", f"{baseline}^{{commit}}"], root).returncode != 0:
+        raise LintError(f"Commit {baseline} is missing from this clone. The linter needs it to "
+                        "tell which files are new. Run `git fetch --unshallow`.")
 
 
-def new_files(root: Path, baseline: str, releases: Sequence[str]) -> list[str]:
+def new_files(root: Path, baseline: str) -> list[str]:
     """Returns the paths of the new files, relative to `root`."""
-    require_history(root, [baseline, *releases])
+    require_history(root, baseline)
     with tempfile.TemporaryDirectory() as scratch:
         repository = Repository(root, Path(scratch))
         snapshot = repository.snapshot()
         files = repository.files(snapshot)
         exempt = baseline_files(repository, baseline, snapshot)
-        for release in releases:
-            exempt |= frozen_fixtures(repository, release, files)
     return sorted(files.keys() - exempt)

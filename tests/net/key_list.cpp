@@ -22,7 +22,7 @@
 
 namespace {
 
-// The count comes first, so that it also restores the snapshots of the counters in tests/compat/.
+// The count comes first, so that it also restores the counters' snapshots in tests/stored_data/.
 class KeyList : public raft::net::StateMachine {
  public:
   std::string apply(std::string_view key) override {

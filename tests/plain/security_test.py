@@ -381,7 +381,7 @@ class DataFile(SecurityTest):
 
 class Chapter11Files(SecurityTest):
     def test_the_stored_files_of_a_release(self):
-        archive = ROOT / "tests/compat/94f2edb6/plain-1/store.tar.xz"
+        archive = ROOT / "tests/stored_data/94f2edb6/plain-1/store.tar.xz"
         subprocess.run(["tar", "-xJf", archive], cwd=self.cluster.directory, check=True)
         self.cluster.start()
         for pair in json.loads((self.cluster.directory / "expected.json").read_bytes()):

@@ -104,7 +104,7 @@ class Clone(unittest.TestCase):
         self.assertEqual(report().splitlines()[-1],
                          "Areas: default solutions coding exercises plain-short plain "
                          "plain-processes plain-long chapter-proof chapter-proof-1 "
-                         "chapter-proof-2 chapter-proof-3 mine compat saved-solutions lint")
+                         "chapter-proof-2 chapter-proof-3 mine stored-data saved-solutions lint")
 
     def test_the_files_that_follow_a_change_to_the_plain_raft_add_no_area(self) -> None:
         write("code/plain/election/raft.h")

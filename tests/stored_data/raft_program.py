@@ -8,7 +8,6 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
-RELEASES = ("7a99c81", "8a6770fb", "5fd52e7f", "94f2edb6")
 RAFT = Path(os.environ.get("RAFT_PROGRAM", ROOT / "build/bin/raft")).resolve()
 
 

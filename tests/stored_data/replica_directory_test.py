@@ -2,7 +2,7 @@
 
     replica_directory_test.py REPLICA KEY_LIST
 
-REPLICA is programs/replica_5fd52e7f.cpp, and KEY_LIST is ../net/key_list.cpp.
+REPLICA is replica.cpp, and KEY_LIST is ../net/key_list.cpp.
 Needs the loopback port 44960.
 """
 

@@ -5,9 +5,10 @@ import unittest
 
 import jsonschema
 
-from raft_program import HERE, RELEASES, ROOT, ProgramTest
+from raft_program import HERE, ROOT, ProgramTest
 
 FORMS = ("terminal", "transcript", "html", "svg", "shiviz", "history", "perfetto")
+RELEASES = ("7a99c81", "8a6770fb", "5fd52e7f", "94f2edb6")
 TRACES = [*(HERE / release / "every_kind.jsonl" for release in RELEASES),
           HERE / "0fa40405/request.jsonl"]
 RAFTD_TRACE = HERE / "8da6f341/raftd.jsonl"

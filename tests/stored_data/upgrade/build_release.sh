@@ -13,8 +13,7 @@ if ! git -C "$root" cat-file -e "$commit^{commit}"; then
 fi
 mkdir -p "$directory/source"
 git -C "$root" archive "$commit" | tar -x -C "$directory/source"
-# Unoptimized code compiles faster. The releases share ccache's objects for unchanged sources.
-export CCACHE_BASEDIR="$directory"
+# Unoptimized code compiles faster.
 cmake -G Ninja -S "$directory/source" -B "$directory" -DBUILD_TESTING=OFF -DRAFT_PLAYGROUND=OFF \
   -DCMAKE_BUILD_TYPE=None -DCMAKE_CXX_FLAGS="-DNDEBUG -DRAFT_COMPILE_QUICKLY -w" \
   -DCMAKE_PROJECT_INCLUDE="$here/replica.cmake"

@@ -1,5 +1,5 @@
 # Adds the test's replica to the CMake project of an earlier release (build_release.sh).
-add_executable(replica ${CMAKE_CURRENT_LIST_DIR}/../programs/replica_5fd52e7f.cpp)
+add_executable(replica ${CMAKE_CURRENT_LIST_DIR}/../replica.cpp)
 target_link_libraries(replica PRIVATE raft-net)
 set_target_properties(replica PROPERTIES
   CXX_STANDARD 23 RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)

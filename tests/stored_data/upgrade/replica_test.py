@@ -2,7 +2,7 @@
 
     replica_test.py REPLICA OLD_REPLICA
 
-Both programs are ../programs/replica_5fd52e7f.cpp.
+Both programs are ../replica.cpp.
 """
 
 import os

@@ -1,4 +1,4 @@
-// A replica that counts commands. The tests build it against release 5fd52e7f and against today's
+// A replica that counts commands. The tests build it against the last release and against today's
 // library. Each input line is "add", "get" or "leader", and gets one line of output.
 //
 //     replica DIRECTORY ID HOST:PORT...
