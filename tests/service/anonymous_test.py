@@ -119,6 +119,7 @@ class AnonymousClients(unittest.TestCase):
                 with client.stream("Watch", metadata) as watch:
                     watch.send(create_request={"key": b"k"})
                     self.assertRegex(watch.receive().cancel_reason, REFUSAL)
+        self.assertRegex(self.member.log(), f"refused a call.*{REMOTE}.*{REFUSAL}")
 
     def test_every_json_call_and_the_status_page_are_refused(self) -> None:
         self.start()

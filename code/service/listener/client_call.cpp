@@ -7,6 +7,7 @@
 
 #include "service/base/log_line.h"
 #include "service/tls/tls_relay.h"
+#include "store/error.h"
 
 namespace raft::service {
 namespace {
@@ -111,7 +112,13 @@ void ClientCall::record(const grpc::Status& status) {
   uncount_as_served();
   if (delays_shutdown_) --all_.unfinished_;
   if (series_ != nullptr) finished_ = Clock::now();
-  if (status.ok() || !log_enabled(Gravity::debug)) return;
+  if (status.ok()) return;
+  // Some clients, such as Patroni, replace the message with their own.
+  if (status.error_message() == store::describe(store::Error::anonymous_remote_client).text) {
+    all_.anonymous_warning_.log(
+        fmt::format("refused a call on connection {}: {}", connection_, status.error_message()));
+  }
+  if (!log_enabled(Gravity::debug)) return;
   const auto relayed = relayed_client(peer());
   log_line(Gravity::debug, fmt::format("request {} from {} failed with {}: {}", method_,
                                        relayed ? relayed->name : peer(),

@@ -70,6 +70,7 @@ class ClientCalls final : public grpc::ContextAllocator {
   ThrottledWarning call_warning_;
   ThrottledWarning stream_warning_;
   ThrottledWarning memory_warning_;
+  ThrottledWarning anonymous_warning_;
   std::atomic<std::int64_t> unfinished_ = 0;
   std::atomic<std::int64_t> being_served_ = 0;
 
