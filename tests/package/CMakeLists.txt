@@ -27,6 +27,10 @@ add_test_unless("${missing}" package.counter
   ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/counter_test.py -v)
 set_tests_properties(package.counter PROPERTIES FIXTURES_REQUIRED installed-package
   ENVIRONMENT "CMAKE=${CMAKE_COMMAND};CXX=${CMAKE_CXX_COMPILER};RAFT_PREFIX=${PREFIX}")
+add_test_unless("${missing}" package.headers
+  ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/headers_test.py -v)
+set_tests_properties(package.headers PROPERTIES FIXTURES_REQUIRED installed-package
+  ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};RAFT_PREFIX=${PREFIX}")
 add_test_unless("${missing}" package.net_only
   ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/net_only_test.py -v AREAS default package)
 set_tests_properties(package.net_only PROPERTIES

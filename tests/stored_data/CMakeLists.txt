@@ -56,7 +56,7 @@ if(TARGET raft-net)
   set_tests_properties(stored-data.replica PROPERTIES RUN_SERIAL ON)
 endif()
 
-# plain_files_test(CLASS VERSION...): that class of plain_test.py, if tests/plain builds the servers.
+# plain_files_test(CLASS VERSION...): a class of plain_test.py, if tests/plain builds its servers.
 function(plain_files_test class)
   list(TRANSFORM ARGN PREPEND plain-server- OUTPUT_VARIABLE servers)
   list(GET servers 0 first)
@@ -124,7 +124,8 @@ set_tests_properties(stored-data.own-raft-starter PROPERTIES
   PASS_REGULAR_EXPRESSION "\"passed\":false[^\n]*\"runs\":")
 # This one implements elections, which is enough for the first three levels.
 foreach(level 1 2 3)
-  add_test(NAME stored-data.own-raft-level-${level} COMMAND saved-own-raft-8da6f341 --level ${level})
+  add_test(NAME stored-data.own-raft-level-${level}
+    COMMAND saved-own-raft-8da6f341 --level ${level})
 endforeach()
 
 # ---- rolling upgrades from the last release, which is built from Git
