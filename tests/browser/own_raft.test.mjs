@@ -20,7 +20,7 @@ const skip = missing || (built ? false : 'no editor: ./learn book builds it');
 
 const starter = readFileSync(join(source, 'exercises/own-raft/starter/raft.js'), 'utf8');
 const releasedStarter =
-  readFileSync(join(source, 'tests/stored_data/94f2edb6/own_raft_starter.js'), 'utf8');
+  readFileSync(join(source, 'tests/stored_data/94f2edb6/own_raft_starter.js.txt'), 'utf8');
 const solution = readFileSync(join(source, 'tests/exercises/javascript/raft.js'), 'utf8');
 
 const laptop = { width: 1366, height: 800 };
