@@ -2,46 +2,16 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
-#include <set>
 #include <utility>
 
+#include "log_analysis/layout.h"
+#include "log_analysis/names.h"
 #include "log_analysis/rows.h"
-#include "text/utf8.h"
 
 namespace raft::log_analysis {
 namespace {
 
 using Kind = Token::Kind;
-
-constexpr std::size_t max_name_length = 12;
-
-std::unexpected<std::string> error(const Row& row, std::string_view message) {
-  return std::unexpected(fmt::format("{}: {}", row.place, message));
-}
-
-std::string quoted(std::string_view text) {
-  std::size_t length = 0;
-  while (length < std::min<std::size_t>(text.size(), 24))
-    length += utf8_length(text.substr(length));
-  return fmt::format("'{}{}'", text.substr(0, length), length < text.size() ? "..." : "");
-}
-
-// A number that is too large to read is above every limit.
-std::size_t value_of(const Token& number) {
-  const std::string& text = number.text;
-  std::size_t value = ~std::size_t{0};
-  std::from_chars(text.data() + text.find_first_of("0123456789"), text.data() + text.size(), value);
-  return value;
-}
-
-std::vector<std::size_t> numbers_in(const Row& row) {
-  std::vector<std::size_t> numbers;
-  for (const Token& token : row.cells) {
-    if (token.kind == Kind::number) numbers.push_back(value_of(token));
-  }
-  return numbers;
-}
 
 // ---- One log
 
@@ -55,7 +25,7 @@ std::expected<Term, std::string> read_term(const Row& row, const Token& token) {
   if (term <= max_term) return term;
   return error(row, fmt::format("the term {} is above the limit of {}; put spaces between entries, "
                                 "or renumber the terms",
-                                quoted(token.text), max_term));
+                                in_quotes(token.text), max_term));
 }
 
 // Dashes, gaps and empty cells after the last entry only fill a table.
@@ -91,7 +61,7 @@ std::expected<std::optional<Log>, std::string> read_log(const Row& row) {
     } else if (token.kind != Kind::open && token.kind != Kind::close) {
       return error(row, fmt::format("cannot read {}; write just the term of each entry, as in "
                                     "'S1: 1 1 2', and put remarks after '# '",
-                                    quoted(token.text)));
+                                    in_quotes(token.text)));
     }
   }
   if (is_unknown && !log.empty()) return error(row, "? stands for a whole log, not for one entry");
@@ -102,22 +72,18 @@ std::expected<std::optional<Log>, std::string> read_log(const Row& row) {
                              "equal terms",
                              log.size(), max_entries));
   }
-  const bool names_server = row.name.size() == 1 || server_number(row.name);
+  const bool is_bare_number = server_number(row.name) && is_digit(row.name.back());
+  const bool names_server = is_bare_number || (row.name.size() == 1 && row.has_colon());
   if (!is_explicit && !names_server) {
     return error(row, row.name.empty() ? "there are no entries; write - for an empty log"
                                        : fmt::format("{} has no entries; write - for an empty log, "
                                                      "or remove the line",
-                                                     quoted(row.name)));
+                                                     in_quotes(row.name)));
   }
   return log;
 }
 
 // ---- The row of indexes
-
-bool counts_up(const std::vector<std::size_t>& numbers) {
-  return std::ranges::adjacent_find(numbers, [](auto a, auto b) { return b != a + 1; }) ==
-         numbers.end();
-}
 
 // Whether the first row is a heading. Nothing if it could also be a log.
 std::optional<bool> starts_with_heading(const std::vector<Row>& rows, std::size_t longest) {
@@ -134,20 +100,50 @@ std::optional<bool> starts_with_heading(const std::vector<Row>& rows, std::size_
     if (all_others([&](const Row& row) { return !row.name.empty() && row.name != first.name; }))
       return true;
   }
-  if (numbers.front() != 1 || numbers.size() < std::max<std::size_t>(longest, 3)) return false;
-  // Without that row, the cluster would have the usual odd size, or consistent names.
+  if (numbers.front() != 1 || numbers.size() < std::max<std::size_t>(longest, 2)) return false;
+  const bool is_unlike_others = numbers.size() > 2 && all_others([](const Row& row) {
+                                  return !starts_with(numbers_in(row), {1, 2});
+                                });
+  // Without that row, the cluster would have the usual odd size, similar logs, or consistent names.
   const bool is_odd_one_out =
       first.name.empty()
-          ? rows.size() % 2 == 0 && rows.size() > 2
+          ? rows.size() % 2 == 0 || is_unlike_others
           : all_others([](const Row& row) { return server_number(row.name).has_value(); });
   return is_odd_one_out ? std::nullopt : std::optional(false);
 }
 
-std::expected<void, std::string> remove_heading(std::vector<Row>& rows) {
+// Some figures have their indexes below the logs.
+bool may_end_with_indexes(const std::vector<Row>& rows) {
+  const std::vector<std::size_t> numbers = numbers_in(rows.back());
+  const auto fits = [&](const Row& row) {
+    return row.name.empty() && numbers_in(row).size() <= numbers.size();
+  };
+  return rows.size() % 2 == 0 && numbers.size() > 2 && numbers.front() == 1 && counts_up(numbers) &&
+         std::ranges::all_of(rows, fits);
+}
+
+// A heading's word for a column whose numbers are not entries, such as a server's current term.
+std::optional<std::string> other_column(const Row& heading) {
+  std::vector<Token> tokens = heading.label;
+  tokens.insert(tokens.end(), heading.cells.begin(), heading.cells.end());
+  for (std::size_t i = 0; i < tokens.size(); ++i) {
+    const bool is_inner_cell = i > 1 && i + 2 < tokens.size() &&
+                               tokens[i - 1].kind == Kind::separator &&
+                               tokens[i + 1].kind == Kind::separator;
+    const std::string& word = tokens[i].text;
+    if (names_server_state(word) || (is_inner_cell && lowercase(word) == "term")) return word;
+  }
+  return std::nullopt;
+}
+
+// Returns whether there was one.
+std::expected<bool, std::string> remove_heading(std::vector<Row>& rows) {
   const Row first = rows.front();
-  if (rows.size() == 1 || !first.is_whole_line) return {};
+  if (rows.size() == 1 || !first.is_whole_line) return false;
   const auto is_second_server = [](const Token& token) {
-    return token.kind == Kind::word && server_number(token.text) == 2;
+    const std::string word = lowercase(token.text);
+    return token.kind == Kind::word &&
+           (server_number(word) == 2 || word == "b" || word == "follower");
   };
   if (first.name.contains("S1 S2") || std::ranges::any_of(first.cells, is_second_server)) {
     return error(first, "the servers seem to be columns; give each server a row");
@@ -157,12 +153,17 @@ std::expected<void, std::string> remove_heading(std::vector<Row>& rows) {
     longest = std::max(longest, numbers_in(rows[i]).size());
   }
   const std::optional<bool> is_heading = starts_with_heading(rows, longest);
-  if (!is_heading) {
-    return error(first,
+  if (!is_heading || (!*is_heading && may_end_with_indexes(rows))) {
+    return error(is_heading ? rows.back() : first,
                  "this row could be the indexes or a log; start it with 'index', or name "
                  "all servers S1, S2 and so on");
   }
-  if (!*is_heading) return {};
+  if (!*is_heading) return false;
+  if (const auto word = other_column(first)) {
+    return error(first, fmt::format("{} is not part of a log; keep only the servers' names and "
+                                    "the terms of their entries",
+                                    in_quotes(*word)));
+  }
   const std::vector<std::size_t> numbers = numbers_in(first);
   if (!counts_up(numbers)) return error(first, "the indexes must count up, as in 1 2 3");
   if (!numbers.empty() && numbers.front() != 1) {
@@ -175,47 +176,7 @@ std::expected<void, std::string> remove_heading(std::vector<Row>& rows) {
                  "server's name, write it as S1");
   }
   rows.erase(rows.begin());
-  return {};
-}
-
-// ---- Names
-
-bool is_plain_name(const std::string& name) {
-  const auto is_plain = [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == ' ' ||
-           c == '-' || c == '_';
-  };
-  return !name.empty() && name.size() <= max_name_length && std::ranges::all_of(name, is_plain);
-}
-
-// Servers numbered 1 to n are sorted and called S1 to Sn. Other names stay if all are short and
-// different. Otherwise each server is named after its position.
-std::expected<std::vector<std::string>, std::string> choose_names(std::vector<Row>& rows) {
-  std::set<std::size_t> numbers;
-  std::set<std::string> plain_names;
-  for (const Row& row : rows) {
-    const auto number = server_number(row.name);
-    if (number && !numbers.insert(*number).second) {
-      return error(row,
-                   fmt::format("{} appears twice; give one drawing at a time", quoted(row.name)));
-    }
-    if (is_plain_name(row.name)) plain_names.insert(row.name);
-  }
-  const bool is_numbered =
-      numbers.size() == rows.size() && *numbers.begin() == 1 && *numbers.rbegin() == rows.size();
-  if (is_numbered)
-    std::ranges::sort(rows, {}, [](const Row& row) { return server_number(row.name); });
-  const bool keeps_names = !is_numbered && plain_names.size() == rows.size() && rows.size() > 1;
-  std::vector<std::string> names;
-  for (const Row& row : rows) {
-    const auto number = server_number(row.name);
-    if (!keeps_names && rows.size() > 1 && number && *number != names.size() + 1) {
-      return error(row, fmt::format("{} is in position {}; name all servers or none",
-                                    quoted(row.name), names.size() + 1));
-    }
-    names.push_back(keeps_names ? row.name : default_name(names.size()));
-  }
-  return names;
+  return true;
 }
 
 }  // namespace
@@ -230,9 +191,14 @@ std::expected<Drawing, std::string> parse_drawing(std::string_view bytes) {
   if (rows->empty()) {
     return std::unexpected("there are no logs; write each entry's term, as in '1 1 2 / 1 1 / 1'");
   }
-  if (auto removed = remove_heading(*rows); !removed) return std::unexpected(removed.error());
+  const auto has_heading = remove_heading(*rows);
+  if (!has_heading) return std::unexpected(has_heading.error());
+  if (auto names = check_names(*rows, *has_heading); !names) return std::unexpected(names.error());
   for (const Row& row : *rows) {
     if (auto log = read_log(row); !log) return std::unexpected(log.error());
+  }
+  if (auto layout = check_layout(*rows, *has_heading); !layout) {
+    return std::unexpected(layout.error());
   }
   if (rows->size() > max_servers) {
     return std::unexpected(

@@ -4,21 +4,16 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <utility>
+
+#include "text/utf8.h"
 
 namespace raft::log_analysis {
 namespace {
 
 using Kind = Token::Kind;
 using Tokens = std::vector<Token>;
-
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
-
-std::string lowercase(std::string_view text) {
-  std::string result(text);
-  for (char& c : result) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return result;
-}
 
 bool takes_number(std::string_view word) {
   const std::string lower = lowercase(word);
@@ -104,6 +99,7 @@ std::expected<Row, std::string> make_row(const Tokens& tokens, std::string place
     return std::unexpected(fmt::format(
         "{}: the first number could be part of the name; end the name with a colon", row.place));
   }
+  row.label.assign(tokens.begin(), tokens.begin() + static_cast<std::ptrdiff_t>(length));
   row.cells.assign(tokens.begin() + static_cast<std::ptrdiff_t>(length), tokens.end());
   return row;
 }
@@ -141,7 +137,8 @@ std::expected<std::vector<Row>, std::string> split_brackets(const Row& row, bool
       std::ranges::count(row.cells, Kind::open, &Token::kind) > std::ssize(groups);
   const bool may_be_logs = is_only_row && row.name.empty() && !has_pairs &&
                            std::ranges::count(row.cells, Kind::word, &Token::kind) == 0;
-  if (groups.size() < 2 || (has_one_each && !(is_nested && may_be_logs))) return std::vector{row};
+  const bool is_one_log = groups.empty() || (groups.size() == 1 && !has_pairs);
+  if (is_one_log || (has_one_each && !(is_nested && may_be_logs))) return std::vector{row};
   if (!may_be_logs) {
     return std::unexpected(fmt::format(
         "{}: the brackets could hold several logs, or entries with an index and a term; write just "
@@ -150,18 +147,62 @@ std::expected<std::vector<Row>, std::string> split_brackets(const Row& row, bool
   }
   std::vector<Row> rows;
   for (const Tokens& group : groups) {
-    rows.push_back({fmt::format("log {}", rows.size() + 1), "", group, false});
+    rows.push_back({fmt::format("log {}", rows.size() + 1), "", group, {}, row.line, false});
   }
   return rows;
 }
 
 }  // namespace
 
+std::unexpected<std::string> error(const Row& row, std::string_view message) {
+  return std::unexpected(fmt::format("{}: {}", row.place, message));
+}
+
+std::string in_quotes(std::string_view text) {
+  std::size_t length = 0;
+  while (length < std::min<std::size_t>(text.size(), 24))
+    length += utf8_length(text.substr(length));
+  return fmt::format("'{}{}'", text.substr(0, length), length < text.size() ? "..." : "");
+}
+
+// A number that is too large to read is above every limit.
+std::size_t value_of(const Token& number) {
+  const std::string& text = number.text;
+  std::size_t value = ~std::size_t{0};
+  std::from_chars(text.data() + text.find_first_of("0123456789"), text.data() + text.size(), value);
+  return value;
+}
+
+std::vector<std::size_t> numbers_in(const Row& row) {
+  std::vector<std::size_t> numbers;
+  for (const Token& token : row.cells) {
+    if (token.kind == Kind::number) numbers.push_back(value_of(token));
+  }
+  return numbers;
+}
+
+bool counts_up(const std::vector<std::size_t>& numbers) {
+  return std::ranges::adjacent_find(numbers, [](auto a, auto b) { return b != a + 1; }) ==
+         numbers.end();
+}
+
+std::string lowercase(std::string_view text) {
+  std::string result(text);
+  for (char& c : result) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return result;
+}
+
 bool names_indexes(std::string_view name) {
   const std::string lower = lowercase(name);
   return lower == "i" ||
          std::ranges::any_of(std::array{"index", "indices", "idx", "slot", "position"},
                              [&](const char* word) { return lower.contains(word); });
+}
+
+bool names_server_state(std::string_view word) {
+  const std::string lower = lowercase(word);
+  return std::ranges::any_of(std::array{"commit", "current", "last", "match", "next", "voted"},
+                             [&](const char* start) { return lower.starts_with(start); });
 }
 
 bool names_first_column(std::string_view name) {
@@ -190,6 +231,8 @@ std::expected<std::vector<Row>, std::string> find_rows(const std::vector<Line>& 
       auto row = make_row(part, lines.size() > 1 ? fmt::format("line {}", line.number)
                                                  : fmt::format("log {}", rows.size() + 1));
       if (!row) return std::unexpected(row.error());
+      row->line = line.number;
+      row->follows_break = line.follows_break;
       row->is_whole_line = parts.size() == 1;
       row->is_table_header = line.is_table_header;
       auto split = split_brackets(*row, lines.size() == 1 && parts.size() == 1);

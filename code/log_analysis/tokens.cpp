@@ -80,7 +80,7 @@ bool has_only(std::string_view text, std::string_view characters) {
 }
 
 bool is_border(std::string_view line) {
-  if (!has_only(line, "-=+|: \t")) return false;
+  if (!has_only(line, "-=+|: \t") || line == "--") return false;  // that may be an empty log
   return line.find("--") != npos || line.find_first_of("=+:") != npos || line.find("-|") != npos;
 }
 
@@ -91,7 +91,14 @@ Kind kind_of_word(std::string_view word) {
   return word == "-" || word == "empty" ? Kind::dash : Kind::word;
 }
 
-std::vector<Token> tokens_of(std::string_view line) {
+// A star between digits may repeat an entry, and one that stands alone may be an entry.
+bool is_significant_star(std::string_view line, std::size_t at) {
+  if (line[at] != '*' || at == 0) return false;
+  const std::string neighbors = {line[at - 1], at + 1 < line.size() ? line[at + 1] : ' '};
+  return has_only(neighbors, "0123456789") || has_only(neighbors, " |,\t");
+}
+
+std::vector<Token> tokens_of(const std::string_view whole_line) {
   constexpr std::string_view ignored = " *`\"'";  // also Markdown's emphasis, and JSON's quotes
   constexpr auto punctuation = std::to_array<std::pair<std::string_view, Kind>>({
       {"?", Kind::unknown},
@@ -108,18 +115,29 @@ std::vector<Token> tokens_of(std::string_view line) {
     return ignored.find(c) != npos || find_mark(c) != punctuation.end();
   };
   std::vector<Token> tokens;
-  while (!line.empty() && line != "#" && !line.starts_with("# ")) {
-    std::size_t length = 1;
-    if (line.starts_with("->") || line.starts_with("=>")) {
-      length = 2;
-      tokens.push_back({Kind::colon, std::string(line.substr(0, length))});
-    } else if (const auto mark = find_mark(line[0]); mark != punctuation.end()) {
-      tokens.push_back({mark->second, std::string(1, line[0])});
-    } else if (!ends_word(line[0])) {
-      length = static_cast<std::size_t>(std::ranges::find_if(line, ends_word) - line.begin());
-      tokens.push_back({kind_of_word(line.substr(0, length)), std::string(line.substr(0, length))});
-    }
+  std::string_view line = whole_line;
+  std::string skipped;
+  const auto take = [&](Kind kind, std::size_t length) {
+    // In our own tables, a single star takes the place of a space.
+    const auto spaces = std::ranges::count(skipped, ' ') + std::ranges::count(skipped, '*') % 2;
+    tokens.push_back({kind, std::string(line.substr(0, length)), static_cast<std::size_t>(spaces)});
     line.remove_prefix(length);
+    skipped.clear();
+  };
+  while (!line.empty() && line != "#" && !line.starts_with("# ")) {
+    if (line.starts_with("->") || line.starts_with("=>")) {
+      take(Kind::colon, 2);
+    } else if (const auto mark = find_mark(line[0]); mark != punctuation.end()) {
+      take(mark->second, 1);
+    } else if (is_significant_star(whole_line, whole_line.size() - line.size())) {
+      take(Kind::word, 1);
+    } else if (!ends_word(line[0])) {
+      const std::string_view word(line.begin(), std::ranges::find_if(line, ends_word));
+      take(kind_of_word(word), word.size());
+    } else {
+      skipped += line[0];
+      line.remove_prefix(1);
+    }
   }
   return tokens;
 }
@@ -137,16 +155,20 @@ std::vector<Line> tokenize(std::string_view bytes) {
   const std::string plain = with_plain_punctuation(as_utf8(bytes));
   std::string_view text = plain;
   std::vector<Line> lines;
+  bool follows_break = false;
   for (std::size_t number = 1; !text.empty(); ++number) {
     std::string_view line = text.substr(0, text.find('\n'));
     text.remove_prefix(std::min(text.size(), line.size() + 1));
     line.remove_prefix(std::min(line.size(), line.find_first_not_of(" \t>")));  // or a quotation
-    if (line.starts_with('#') || line.starts_with("```")) continue;
+    if (line.starts_with('#') || line.starts_with("```")) line = "";
     if (is_border(line)) {
-      const bool is_markdown = line.find('|') != npos && line.find('+') == npos;
-      if (is_markdown && lines.size() == 1) lines.front().is_table_header = true;
+      if (line.contains('+')) continue;
+      const bool ends_header = line.contains('|') && lines.size() == 1;
+      (ends_header ? lines.front().is_table_header : follows_break) = true;
     } else if (auto tokens = tokens_of(line); has_content(tokens)) {
-      lines.push_back({number, std::move(tokens)});
+      lines.push_back({number, std::move(tokens), false, std::exchange(follows_break, false)});
+    } else {
+      follows_break = true;
     }
   }
   if (lines.size() == 1) return lines;

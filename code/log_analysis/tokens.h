@@ -24,12 +24,14 @@ struct Token {
   };
   Kind kind = Kind::word;
   std::string text;  ///< valid UTF-8, without control characters unless it is a tab
+  std::size_t spaces_before = 0;
 };
 
 struct Line {
   std::size_t number = 0;  ///< from 1
   std::vector<Token> tokens;
   bool is_table_header = false;  ///< a Markdown table's rule follows it
+  bool follows_break = false;    ///< a line was omitted above it, other than a table's border
 };
 
 /// Omits comments, code fences, the borders of tables, and lines with nothing else. The text may be

@@ -12,6 +12,7 @@ namespace {
 
 using testing::ElementsAre;
 using testing::HasSubstr;
+using testing::StartsWith;
 
 std::string read(std::string_view text) {
   const auto drawing = parse_drawing(text);
@@ -61,6 +62,11 @@ TEST(DrawingParser, ReadsEveryFormOfOneDrawing) {
       "Server | Log\n--- | ---\nS1 | 1 1 2\nS2 | 1 1\nS3 | 1 3",
       "   +---+---+---+\nS1 | 1 | 1 | 2 |\n   +---+---+---+\nS2 | 1 | 1 |\nS3 | 1 | 3 |",
       "┌───┬───┬───┐\n│ 1 │ 1 │ 2 │\n├───┼───┼───┘\n│ 1 │ 1 │\n│ 1 │ 3 │\n└───┴───┘",
+      "# Figure 8\nS1: 1 1 2\n\nS2: 1 1\nS3: 1  3\n# term 4",
+      "1 1 2\n\n1 1\n\n1 3",
+      "S1 (term 2): 1 1 **2**\nS2 (term 3): 1, 1\nS3 (term 3): 1,3",
+      "S1 terms: 1 1 2\nS2 terms: 1 1\nS3 terms: 1 3",
+      "| Server | Index 1 | Index 2 | Index 3 |\n|-|-|-|-|\n|S1|1|1|2|\n|S2|1|1||\n|S3|1|3||",
       "> S1：1，1，2\n> S2：1\u00a01\n> S3：1\u30003",
   };
   for (const std::string& form : forms) {
@@ -119,10 +125,10 @@ TEST(DrawingParser, NamesThePlaceAndCauseOfWhatItCannotRead) {
       {"1.1 2.1", "cannot read '1.1'"},
       {"1 1 ... 2", "cannot read '...'"},
       {"1 -2", "cannot read '-2'"},
-      {"My logs:\nS1 1\nS2 1", "line 1: 'My logs' has no entries"},
+      {"My logs:\nS1 1\nS2 1", "line 1: 'My logs' does not look like the name 'S2'"},
       {"leader for term 7 1 1 3\n1 1", "end the name with a colon"},
       {"S1 1\nS2 1\nS1 2", "line 3: 'S1' appears twice"},
-      {"S2: 1\n1 1", "line 1: 'S2' is in position 1"},
+      {"S2: 1\n1 1", "name all servers or none"},
       {"S1 S2 S3\n1 1 1\n2 2 3", "the servers seem to be columns"},
       {"| index | S1 | S2 |\n|--|--|--|\n| 1 | 1 | 1 |", "the servers seem to be columns"},
       {"1/1/1/1/1/1/1/1", "8 servers, and the limit is 7"},
@@ -133,8 +139,89 @@ TEST(DrawingParser, NamesThePlaceAndCauseOfWhatItCannotRead) {
   for (const auto& [text, message] : cases) EXPECT_THAT(read(text), HasSubstr(message)) << text;
 }
 
+TEST(DrawingParser, ReadsOtherNamesThatFitTogether) {
+  for (const char* text :
+       {"Leader: 1 1 2\nS2: 1 1\nS3: 1 3", "Leader: 1 1 2\nS1: 1 1\nS2: 1 3",
+        "L 1 1 2\nF1 1 1\nF2 1 3", "x 1 1 2\ny 1 1\nz 1 3",
+        "Leader 1 1 2\nFollower 1 1\nFollower 1 3",
+        "Leader: 1 1 2\nFollower 1: 1 1\nFollower 2: 1 3",
+        "leader for term 8: 1 1 2\n\n(a) 1 1\n(b) 1 3",
+        "Server A 1 1 2\nServer B 1 1\nServer C 1 3", "alice: 1 1 2\nbob: 1 1\ncarol: 1 3",
+        "etcd-0 1 1 2\netcd-1 1 1\netcd-2 1 3", "节点1：1 1 2\n节点2：1 1\n节点3：1 3"}) {
+    EXPECT_EQ(read(text), "1 1 2 / 1 1 / 1 3") << text;
+  }
+}
+
+TEST(DrawingParser, NeverTakesATitleOrARemarkForAServer) {
+  for (const std::string line : {"Figure 8", "term 4", "(c)", "Term: 4", "Fig. 8 (c)", "Quiz 3",
+                                 "Midterm 2", "commitIndex = 2", "n = 5", "Abbildung 8", "Logs:"}) {
+    for (const std::string logs :
+         {"1 1 2\n1 1\n1 3", "S1: 1 1 2\nS2: 1 1\nS3: 1 3", "S1 1 1 2\nS2 1 1\nS3 1 3",
+          "leader 1 1 2\n(a) 1 1\n(b) 1 3", "index 1 2 3\nS1 1 1 2\nS2 1 1\nS3 1 3"}) {
+      EXPECT_THAT(read(line + "\n" + logs), StartsWith("error: line 1")) << line << "\n" << logs;
+      EXPECT_THAT(read(logs + "\n" + line), StartsWith("error: line")) << logs << "\n" << line;
+    }
+  }
+  EXPECT_THAT(read("Figure 8\n1 2\n1\n1"), HasSubstr("if it is a title"));
+  EXPECT_THAT(read("Quiz 3\nalice: 1 2\nbob: 1"), HasSubstr("if it is a title"));
+  EXPECT_THAT(read("Midterm 2\nalice: 1 2\nbob: 1"), HasSubstr("if it is a title"));
+  EXPECT_THAT(read("Figure 8"), HasSubstr("if it is a title"));
+}
+
+TEST(DrawingParser, NeverJoinsSeveralLogs) {
+  for (const char* text :
+       {"1 1 2 | 1 1 | 1 1 3", "1 1 2, 1 1, 1 1 3", "1,1,2 1,1 1,1,3", "1,1,2|1,1|1,1,3",
+        "1,1, 1,1, 1", "1 1 2\t1 1\t1 1 3", "1 1  1 1  1", "1 | 1 | 2", "| 1 1 | 1 |",
+        "1 1 2; 1 1\n1 3", "S1 1 2  1 2 4\nS2 1 2  1 2", "S1 1 1   3\nS2 1 1 2 3",
+        "S1 | 3 | 1 1\nS2 | 3 | 1"}) {
+    EXPECT_THAT(read(text), HasSubstr("put / between logs")) << text;
+  }
+}
+
+TEST(DrawingParser, NeverGuessesWhereANameEnds) {
+  for (const std::string row : {"S21 2", "S 2 1 2", "S2 1 2:", "S2 1: 2", "2 1 2", "S2 t3 1 2",
+                                "S2 commit 2 1 2", "S2 (commit 2) 1 2", "S2 nextIndex: 3"}) {
+    EXPECT_THAT(read("S1: 1 2\n" + row + "\nS3: 1 2\nS4: 1\nS5: 1"), StartsWith("error: line 2: "));
+  }
+}
+
+TEST(DrawingParser, NamesWhatElseCouldBeReadInTwoWays) {
+  const std::vector<std::pair<std::string, std::string>> cases = {
+      {"S11 2\nS21 2\nS31", "line 1: it is unclear whether 'S11' is a server's whole name"},
+      {"1 1 1 2\n2 1 1\n3 1 3", "line 1: the first number of each row could be its server's"},
+      {"Leader 1 1\nFollower 1 1 1\nFollower 2 1", "line 2: the first number of each row"},
+      {"S1: 1 1\nS2: 1 1\nS5: 1", "line 3: a server before 'S5' seems to be missing"},
+      {"(b) 1 1\n(c) 1", "line 1: a server before 'b' seems to be missing"},
+      {"S1: 1 1\n2 2\nS2: 1 1", "line 2: this row has no name"},
+      {"leader: 2\nS1: 1 1\nS2: 1 1\nS3: 1", "line 1: 'leader' does not seem to name a server"},
+      {"a 1\nb 1\na 1 2\nb 1", "line 3: 'a' appears twice"},
+      {"1 1\n1\n1\n\n1 1\n1 1\n1", "line 5: the gap above this row"},
+      {"[\n[\n1,\n1\n],\n[\n1\n]\n]", "line 7: the gap above this row"},
+      {"1 1 / 1 / 1\n1 2 / 1 / 1", "line 1: this line has several logs"},
+      {"1 2\n1 2\n1 2\n1\n1\n1", "line 1: this row could be the indexes or a log"},
+      {"1 2 3\n1 1 2\n1 1", "line 1: this row could be the indexes or a log"},
+      {"1 1 2\n1 1\n1 3\n1 2 3", "line 4: this row could be the indexes or a log"},
+      {"S1 1 2 1 2 1 2 4\nS2 1 2 1 2 1 2\nS3 1 1 1 2", "line 1: the terms start again"},
+      {"1/1 2/1 3/2", "the slashes could separate logs, or an index from a term"},
+      {"S1: (1,1)\nS2: (1,2)", "line 1: the brackets could hold"},
+      {"   1 2\nS1 1 2\nS2   2\nS3 1", "line 3: this log starts further right"},
+      {"S1\t\t2\nS2\t1\t2", "line 1: this log starts further right"},
+      {"S1: 1\nS2 (down)\nS3: 1", "line 2: 'S2 down' has no entries"},
+      {"|leader|follower|\n|-|-|\n|1|1|\n|1|2|", "the servers seem to be columns"},
+      {"12 / 12 / 13", "log 1: '12' could be one entry or two"},
+      {"1*3 2*2 / 1", "cannot read '*'"},
+      {"1 * 3 / 1", "cannot read '*'"},
+      {"1 1\n--\n1 1", "line 2: '--'"},
+      {"|Server|Term|Log|\n|-|-|-|\n|S1|1|1|\n|S2|2|1|", "line 1: 'Term' is not part of a log"},
+      {"server commitIndex log\nS1 1 1 1\nS2 1 1", "line 1: 'commitIndex' is not part of a log"},
+  };
+  for (const auto& [text, message] : cases) EXPECT_THAT(read(text), HasSubstr(message)) << text;
+  EXPECT_EQ(read("t12 / t12 / 10"), "12 / 12 / 10");
+}
+
 TEST(DrawingParser, ReadsItsOwnTables) {
-  for (const char* text : {"1 2 3 / 1 _ 12 / ? / -", "leader: 1 / b: -"}) {
+  for (const char* text :
+       {"1 2 3 / 1 _ 12 / ? / -", "1 10 10 / 1 1 2 10", "leader: 1 / b: -", "ann: 1 / bo: t12"}) {
     const Drawing drawing = *parse_drawing(text);
     const auto again = parse_drawing(drawing_text(drawing, {{0, 1}}));
     ASSERT_TRUE(again) << again.error();
