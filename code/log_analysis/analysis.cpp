@@ -13,6 +13,7 @@ namespace {
 constexpr std::uint64_t steps_for_verdict = 3'500'000;
 constexpr std::uint64_t steps_for_better_story = 100'000;
 constexpr std::uint64_t steps_for_hint = 400'000;  // for each further term
+constexpr std::uint64_t steps_for_safety = 400'000;
 constexpr Term max_further_terms = 2;
 
 SearchResult decide(const Drawing& drawing, Term last_term, std::uint64_t max_steps) {
@@ -72,8 +73,10 @@ void describe_possible(Analysis& analysis) {
   for (Server server = 0; server < logs.size(); ++server) {
     if (can_win(logs, server)) analysis.winners.push_back(server);
   }
-  analysis.safety =
+  analysis.textbook =
       find_safe_entries(logs, analysis.run.empty() ? 1 : analysis.run.back().term + 1);
+  analysis.safety =
+      find_safety_in_flight(drawing, analysis.last_term, analysis.textbook->safe, steps_for_safety);
 }
 
 }  // namespace

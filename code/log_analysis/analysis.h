@@ -9,6 +9,7 @@
 
 #include "log_analysis/drawing.h"
 #include "log_analysis/future.h"
+#include "log_analysis/in_flight.h"
 #include "log_analysis/search.h"
 #include "log_analysis/wording.h"
 
@@ -27,8 +28,11 @@ struct Analysis {
   std::optional<Drawing> nearby;    ///< a possible drawing that is like this impossible one
   std::optional<Term> possible_in;  ///< a term after `last_term` that would be enough
   Run run;                          ///< if possible
-  std::optional<Safety> safety;     ///< if possible, and every log is given
-  std::vector<Server> winners;      ///< likewise: the servers that can win the next election
+
+  // These need a possible drawing in which every log is given.
+  std::optional<SafetyInFlight> safety;
+  std::optional<Safety> textbook;  ///< what is safe if nothing is in flight
+  std::vector<Server> winners;     ///< the servers that can win with the logs as drawn
 };
 
 /// `last_term` defaults to one more than the highest drawn term. The error says why it is not

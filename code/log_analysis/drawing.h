@@ -120,14 +120,19 @@ inline bool can_win(const std::vector<Log>& logs, Server candidate) {
   return voters_for(logs, candidate).size() + 1 >= majority_of(logs.size());
 }
 
-/// Just enough voters for `leader`. Those whose logs then change come first, as in most real runs.
-inline std::vector<Server> choose_voters(const std::vector<Log>& before,
-                                         const std::vector<Log>& after, Server leader) {
-  std::vector<Server> voters = voters_for(before, leader);
+/// Just enough of `voters`. Those whose logs then change come first, as in most real runs.
+inline std::vector<Server> just_enough_voters(const std::vector<Log>& before,
+                                              const std::vector<Log>& after,
+                                              std::vector<Server> voters) {
   std::ranges::stable_partition(voters, [&](Server one) { return before[one] != after[one]; });
   voters.resize(std::min(voters.size(), before.size() / 2));
   std::ranges::sort(voters);
   return voters;
+}
+
+inline std::vector<Server> choose_voters(const std::vector<Log>& before,
+                                         const std::vector<Log>& after, Server leader) {
+  return just_enough_voters(before, after, voters_for(before, leader));
 }
 
 }  // namespace raft::log_analysis

@@ -131,28 +131,41 @@ Log longest_on_majority(const std::vector<Log>& logs) {
   return longest;
 }
 
+std::vector<Server> most_up_to_date_first(const std::vector<Log>& logs) {
+  std::vector<Server> servers(logs.size());
+  std::iota(servers.begin(), servers.end(), Server{0});
+  std::ranges::stable_sort(servers, [&](Server a, Server b) { return is_ahead(logs[a], logs[b]); });
+  return servers;
+}
+
 }  // namespace
 
 Safety find_safe_entries(const std::vector<Log>& logs, Term next_term) {
   Safety safety;
   safety.on_majority = longest_on_majority(logs);
-  std::vector<Server> candidates(logs.size());
-  std::iota(candidates.begin(), candidates.end(), Server{0});
-  std::ranges::stable_sort(candidates,
-                           [&](Server a, Server b) { return is_ahead(logs[a], logs[b]); });
+  const std::vector<Server> candidates = most_up_to_date_first(logs);
   safety.safe = logs[candidates.front()];
-  Log kept = safety.on_majority;  // by the candidates so far
   for (const Server candidate : candidates) {
-    Future future(logs, next_term);
-    if (!future.clear_way_for(candidate)) break;
+    if (starts_with(logs[candidate], safety.safe)) continue;
+    if (!Future(logs, next_term).clear_way_for(candidate)) break;
     safety.safe.resize(common_length(safety.safe, logs[candidate]));
-    if (starts_with(logs[candidate], kept)) continue;
-    kept.resize(common_length(kept, logs[candidate]));
-    const Log lost = first_entries(safety.on_majority, kept.size() + 1);
-    future.lead(candidate, holders_of(future.logs(), lost), lost.size());
-    safety.loss = future.run();
+  }
+  if (!starts_with(safety.safe, safety.on_majority)) {
+    const Log lost = first_entries(safety.on_majority, safety.safe.size() + 1);
+    safety.loss = find_loss(logs, next_term, lost);
   }
   return safety;
+}
+
+Run find_loss(const std::vector<Log>& logs, Term next_term, const Log& lost) {
+  const std::vector<Server> candidates = most_up_to_date_first(logs);
+  const Server candidate =
+      *std::ranges::find_if(candidates, [&](Server one) { return !starts_with(logs[one], lost); });
+  Future future(logs, next_term);
+  future.clear_way_for(candidate);
+  const bool needs_conflict = starts_with(lost, logs[candidate]);
+  future.lead(candidate, holders_of(future.logs(), lost), lost.size(), /*appends=*/needs_conflict);
+  return future.run();
 }
 
 }  // namespace raft::log_analysis

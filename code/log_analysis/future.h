@@ -1,7 +1,7 @@
 #pragma once
 /// @file
-/// Which entries every future leader will have. The futures start from the logs alone, with no
-/// message from an earlier term still in flight.
+/// Which entries every future leader will have, as textbooks ask it: the futures start from the
+/// logs alone, with nothing in flight. in_flight.h drops that assumption.
 
 #include <optional>
 #include <vector>
@@ -20,5 +20,8 @@ struct Safety {
 /// @param logs  of a possible drawing
 /// @param next_term  the first term of the future
 Safety find_safe_entries(const std::vector<Log>& logs, Term next_term);
+
+/// Terms that remove the last of the entries `lost` from every log. It must not be safe.
+Run find_loss(const std::vector<Log>& logs, Term next_term, const Log& lost);
 
 }  // namespace raft::log_analysis

@@ -64,6 +64,20 @@ class LogSet {
 
 static_assert(1 + max_servers * max_entries + max_last_term <= LogSet::capacity);
 
+inline constexpr LogId no_log = LogSet::capacity;
+
+/// Adds a value to a hash.
+inline std::uint64_t mix(std::uint64_t hash, std::uint64_t value) {
+  hash = (hash ^ value) * 0x9e3779b97f4a7c15;
+  hash = (hash ^ hash >> 32) * 0xbf58476d1ce4e5b9;
+  return hash ^ hash >> 29;
+}
+
+inline std::uint64_t mix(std::uint64_t hash, const LogSet& logs) {
+  for (const std::uint64_t word : logs.words()) hash = mix(hash, word);
+  return hash;
+}
+
 /// Every prefix of a drawing's logs, and for each term one more log, which ends in a *lost entry*:
 /// one that its leader appended, but that no given log has kept. The search chooses what precedes
 /// it.
@@ -91,7 +105,39 @@ class LogTree {
   const LogSet& prefixes(LogId id) const { return nodes_[id].prefixes; }
   /// The logs whose servers would vote for a candidate with this log.
   const LogSet& not_ahead_of(LogId id) const { return nodes_[id].not_ahead; }
-  const LogSet& lost_entries() const { return lost_entries_; }
+
+  LogSet all_prefixes(LogSet logs) const {
+    LogSet result;
+    for (; !logs.empty(); logs = logs - result) result = result | prefixes(logs.highest());
+    return result;
+  }
+
+  /// A follower keeps its log, or takes a prefix of the leader's that it does not have yet.
+  LogSet after_replication(const LogSet& logs, LogId leader) const {
+    LogSet in_all = prefixes(leader);
+    for (LogId id = logs.next(0); id != no_log; id = logs.next(id + 1)) {
+      in_all = in_all & prefixes(id);
+      if (in_all == LogSet::of(0)) break;
+    }
+    return logs | (prefixes(leader) - in_all);
+  }
+
+  /// One of `candidates` that is `log`, or that a leader can turn into it.
+  LogId previous_log(LogId log, const LogSet& candidates) const {
+    if (candidates.contains(log)) return log;
+    LogId id = candidates.next(0);
+    while (prefixes(id).contains(log)) id = candidates.next(id + 1);
+    return id;
+  }
+
+  /// Adds to a hash what precedes each lost entry in these logs, which their numbers do not show.
+  std::uint64_t mix_lost_entries(std::uint64_t hash, const LogSet& logs) const {
+    const LogSet lost = all_prefixes(logs & lost_entries_) & lost_entries_;
+    for (LogId id = lost.next(0); id != no_log; id = lost.next(id + 1)) {
+      hash = mix(hash, parent(id));
+    }
+    return hash;
+  }
 
  private:
   struct Node {

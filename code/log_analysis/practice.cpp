@@ -57,6 +57,13 @@ bool old_entry_is_safe(const std::vector<Log>& logs, const Log& safe) {
   });
 }
 
+bool shows(Lesson lesson, const std::vector<Log>& logs, const Safety& safety) {
+  if (lesson == Lesson::unsafe_on_majority) return safety.loss.size() == 1;
+  if (!safety.loss.empty()) return false;
+  return lesson == Lesson::longest_log_loses ? longest_log_loses(logs)
+                                             : old_entry_is_safe(logs, safety.safe);
+}
+
 bool teaches(Lesson lesson, std::mt19937_64& random, Drawing& drawing) {
   const std::vector<Log> logs = drawing.given();
   const auto is_awkward = [](const Log& log) {
@@ -70,10 +77,9 @@ bool teaches(Lesson lesson, std::mt19937_64& random, Drawing& drawing) {
   if (find_run(drawing, {highest, 5'000, /*no_ops=*/true}).verdict != Verdict::possible)
     return false;
   const Safety safety = find_safe_entries(logs, highest + 1);
-  if (lesson == Lesson::unsafe_on_majority) return safety.loss.size() == 1;
-  if (!safety.loss.empty()) return false;
-  return lesson == Lesson::longest_log_loses ? longest_log_loses(logs)
-                                             : old_entry_is_safe(logs, safety.safe);
+  if (!shows(lesson, logs, safety)) return false;
+  // A student's answer must not depend on what is in flight, or on one more term.
+  return find_safety_in_flight(drawing, highest + 1, safety.safe, 20'000).safe == safety.safe;
 }
 
 }  // namespace
@@ -125,12 +131,12 @@ std::string practice_sheet(std::uint64_t seed, std::size_t count) {
 
 Each drawing shows the logs of a whole Raft cluster, and each number is an
 entry's term. No server has gone beyond the highest term in its drawing. Servers
-may crash and restart, messages may be lost, and a request may carry as little
-as one entry.
+may crash and restart, messages may be lost or delayed, and a request may carry
+as little as one entry.
 
 For each drawing, answer:
   (a) Can Raft produce these logs? If not, say why, and skip (b) and (c).
-  (b) Which servers can win the next election?
+  (b) Which servers can win the next election, with these logs?
   (c) Which entries are safe, meaning that every future leader will have them?
 )";
   std::size_t number = 0;

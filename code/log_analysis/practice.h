@@ -17,10 +17,10 @@ namespace raft::log_analysis {
 Drawing random_drawing(std::mt19937_64& random, std::size_t servers, Term terms);
 
 /// Different drawings that each teach something. Every five of them cover five different lessons.
-/// One more term changes none of their verdicts.
+/// Neither one more term nor a request in flight changes any answer about them.
 std::vector<Drawing> practice_drawings(std::uint64_t seed, std::size_t count);
 
-/// Those drawings as questions to print, and the answers to them.
+/// Those drawings as questions to print, and the answers to them, which repeat the drawings.
 std::string practice_sheet(std::uint64_t seed, std::size_t count);
 std::string practice_key(std::uint64_t seed, std::size_t count);
 

@@ -68,7 +68,7 @@ Section story_section(const Analysis& analysis) {
 
 Section winners_section(const Analysis& analysis) {
   const Drawing& drawing = analysis.drawing;
-  Paragraph list;
+  Paragraph list{"With the logs as drawn, before any further request arrives:"};
   std::vector<Server> losers;
   for (Server server = 0; server < drawing.size(); ++server) {
     if (std::ranges::count(analysis.winners, server) == 0) {
@@ -95,35 +95,93 @@ std::vector<Server> servers_with(const Drawing& drawing, const Log& entries) {
   return servers;
 }
 
-Section safety_section(const Analysis& analysis) {
-  const Safety& safety = *analysis.safety;
-  const std::size_t safe = safety.safe.size();
-  const std::size_t stored = safety.on_majority.size();
-  Section section{"Which entries are safe", {}};
-  std::string text = "No entry is safe.";
-  if (safe > 0) {
-    text = fmt::format("The first {} safe: every future leader's log will start with {}.",
-                       safe == 1 ? "entry is" : fmt::format("{} entries are", safe),
-                       log_text(safety.safe));
+// "the first 2 entries are safe"
+std::string safe_count(std::size_t count) {
+  if (count == 0) return "no entry is safe";
+  if (count == 1) return "the first entry is safe";
+  return fmt::format("the first {} entries are safe", count);
+}
+
+Paragraph safe_entries(const Analysis& analysis) {
+  const Log& safe = analysis.safety->safe;
+  const auto& loss = analysis.safety->loss;
+  const std::size_t textbook = analysis.textbook->safe.size();
+  const std::size_t stored = analysis.textbook->on_majority.size();
+  const std::size_t maybe_safe = loss ? loss->lost.size() - 1 : textbook;
+  std::string text = capitalized(safe_count(safe.size())) + ".";
+  if (!safe.empty()) {
+    text = fmt::format(
+        "{0}, whatever is still in flight: if no server has gone beyond term {1} yet, the log of "
+        "every later term's leader will start with {2}.",
+        capitalized(safe_count(safe.size())), analysis.last_term, log_text(safe));
   }
-  if (stored == safe) {
-    text += safe > 0 ? " No other entry is on a majority." : " None is on a majority.";
+  if (maybe_safe > safe.size()) {
+    if (safe.empty()) text = "No entry is known to be safe.";
+    text += fmt::format(" The search could not decide whether a delayed request can lose {}.",
+                        entry_range(safe.size() + 1, maybe_safe));
   }
-  if (stored < safe) {
+  if (stored == safe.size() && textbook == safe.size()) {
+    text += safe.empty() ? " None is on a majority." : " No other entry is on a majority.";
+  }
+  if (stored < safe.size()) {
     text += " Half of the servers are enough for that here, because every majority includes one.";
   }
-  section.paragraphs.push_back({text});
-  if (stored > safe) {
-    const std::vector<Server> holders = servers_with(analysis.drawing, safety.on_majority);
-    Paragraph loss{fmt::format(
-        "A majority ({}) has {}, but {} can still be lost:", names_of(analysis.drawing, holders),
-        entry_range(safe + 1, stored), stored == safe + 1 ? "it" : "they")};
-    for (const Leadership& step : safety.loss) {
-      loss.items.push_back(narrate(analysis.drawing, step));
-    }
-    section.paragraphs.push_back(loss);
+  return {text};
+}
+
+std::string narrate_change(const Drawing& drawing, const DelayedChange& change) {
+  const std::string& leader = drawing.names[change.leader];
+  if (change.server == change.leader) {
+    return fmt::format(
+        "{} still acts as the leader of term {}. A client's request reaches it, and its log "
+        "becomes {}.",
+        leader, change.term, log_text(change.log));
   }
-  if (safe > 0) {
+  return fmt::format(
+      "{0} has seen no term after {1}. It accepts a delayed request that {2} sent in that term, "
+      "and its log becomes {3}.",
+      drawing.names[change.server], change.term, leader, log_text(change.log));
+}
+
+Paragraph textbook_answer(const Analysis& analysis) {
+  const Drawing& drawing = analysis.drawing;
+  const std::size_t textbook = analysis.textbook->safe.size();
+  Paragraph paragraph{
+      fmt::format("If nothing is in flight, as textbooks assume, {}.", safe_count(textbook))};
+  const auto& loss = analysis.safety->loss;
+  if (!loss) return paragraph;
+  paragraph.text += fmt::format(" But a drawing does not show the network, and this run loses {}:",
+                                entry_range(loss->lost.size(), textbook));
+  std::vector<std::string>& items = paragraph.items;
+  for (const Leadership& step : loss->past) items.push_back(narrate(drawing, step));
+  items.emplace_back("The logs are now as drawn.");
+  for (const auto& change : loss->changes) items.push_back(narrate_change(drawing, change));
+  for (const Leadership& step : loss->future) items.push_back(narrate(drawing, step));
+  return paragraph;
+}
+
+Paragraph loss_on_majority(const Analysis& analysis) {
+  const Safety& textbook = *analysis.textbook;
+  const std::size_t first = textbook.safe.size() + 1;
+  const std::size_t stored = textbook.on_majority.size();
+  const std::vector<Server> holders = servers_with(analysis.drawing, textbook.on_majority);
+  Paragraph loss{fmt::format(
+      "A majority ({}) has {}, but {} can still be lost{}:", names_of(analysis.drawing, holders),
+      entry_range(first, stored), stored == first ? "it" : "they",
+      analysis.safety->safe == textbook.safe ? "" : " with nothing in flight")};
+  for (const Leadership& step : textbook.loss) {
+    loss.items.push_back(narrate(analysis.drawing, step));
+  }
+  return loss;
+}
+
+Section safety_section(const Analysis& analysis) {
+  Section section{"Which entries are safe", {safe_entries(analysis)}};
+  if (analysis.safety->safe != analysis.textbook->safe) {
+    section.paragraphs.push_back(textbook_answer(analysis));
+  }
+  if (!analysis.textbook->loss.empty()) section.paragraphs.push_back(loss_on_majority(analysis));
+  if (!analysis.safety->safe.empty()) {
     section.paragraphs.push_back(
         {"A safe entry may not be committed yet: a drawing does not show what any leader knew."});
   }

@@ -50,6 +50,7 @@ std::string report_json(const Analysis& analysis) {
     json["scenario"] = scenario_text(drawing, analysis.run);
   if (analysis.safety) {
     json["safe"] = analysis.safety->safe.size();
+    json["safe_if_nothing_in_flight"] = analysis.textbook->safe.size();
     json["can_win"] = Json::array();
     for (const Server server : analysis.winners) json["can_win"].push_back(drawing.names[server]);
   }

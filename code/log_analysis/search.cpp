@@ -7,24 +7,13 @@
 
 #include "log_analysis/search.h"
 
-#include <array>
 #include <bit>
 #include <unordered_set>
 
-#include "log_analysis/log_tree.h"
+#include "log_analysis/goals.h"
 
 namespace raft::log_analysis {
 namespace {
-
-using LogSets = std::array<LogSet, max_servers>;
-
-constexpr LogId no_log = LogSet::capacity;
-
-std::uint64_t mix(std::uint64_t hash, std::uint64_t value) {
-  hash = (hash ^ value) * 0x9e3779b97f4a7c15;
-  hash = (hash ^ hash >> 32) * 0xbf58476d1ce4e5b9;
-  return hash ^ hash >> 29;
-}
 
 class Search {
  public:
@@ -33,26 +22,7 @@ class Search {
         servers_(drawing.size()),
         highest_term_(drawing.highest_term()),
         tree_(drawing, options.last_term),
-        later_(options.last_term + 2),
-        last_leader_is_known_(drawing.is_complete() && options.last_term > highest_term_) {
-    for (const auto& log : drawing.logs) goals_.push_back(log ? tree_.id_of(*log) : no_log);
-    for (Server server = 0; last_leader_is_known_ && server < servers_; ++server) {
-      if (!can_win(drawing.given(), server)) continue;
-      last_leader_delivers_ = last_leader_delivers_ | tree_.prefixes(goals_[server]);
-    }
-    for (Term term = options.last_term; term > 0; --term) {
-      const LogTree::Leader& leader = tree_.leader(term);
-      Later& later = later_[term] = later_[term + 1];
-      if (leader.is_drawn) {
-        later.delivered = later.delivered | tree_.prefixes(leader.ends_with);
-        later.elected_with = later.elected_with | LogSet::of(leader.elected_with);
-        later.created = later.created |
-                        (tree_.prefixes(leader.ends_with) - tree_.prefixes(leader.elected_with));
-      } else {
-        ++later.hidden_terms;
-      }
-    }
-  }
+        goals_(drawing, tree_, options.last_term) {}
 
   SearchResult result() {
     // Lost entries multiply the choices and are seldom needed, so the first half of the budget
@@ -66,14 +36,6 @@ class Search {
   }
 
  private:
-  // What is known about a term and all terms after it.
-  struct Later {
-    LogSet delivered;     // the logs that their drawn leaders can give a follower
-    LogSet elected_with;  // those leaders' logs at their elections
-    LogSet created;       // the logs that end in their entries
-    std::size_t hidden_terms = 0;
-  };
-
   struct Choice {
     Term term = 0;
     Server leader = 0;
@@ -88,7 +50,7 @@ class Search {
     failed_.clear();
     LogSets empty_logs;
     empty_logs.fill(LogSet::of(0));
-    const std::size_t hidden_terms = later_[1].hidden_terms;
+    const std::size_t hidden_terms = goals_.hidden_terms(1);
     for (std::size_t hidden = 0; hidden < std::min<std::size_t>(hidden_terms, 4); ++hidden) {
       if (from_term(1, empty_logs, hidden)) return true;
     }
@@ -103,8 +65,8 @@ class Search {
       return true;
     }
     if (term > options_.last_term) return false;
-    hidden = std::min(hidden, later_[term].hidden_terms);
-    if (!prune(term, sets, hidden)) return false;
+    hidden = std::min(hidden, goals_.hidden_terms(term));
+    if (!goals_.prune(term, sets, hidden)) return false;
     if (!failed_.insert(fingerprint(term, sets, hidden)).second) return false;
     if (tree_.leader(term).is_drawn) return with_drawn_leader(term, sets, hidden);
     return from_term(term + 1, sets, hidden) ||
@@ -118,53 +80,15 @@ class Search {
     return true;
   }
 
-  // Removes logs that cannot help any more. Returns false if a goal is out of reach.
-  bool prune(Term term, LogSets& sets, std::size_t hidden) const {
-    const Later& later = later_[term];
-    LogSet available = later.created;
-    for (Server server = 0; server < servers_; ++server) {
-      available = available | all_prefixes(sets[server]);
-    }
-    if (!(later.delivered - available).empty()) return false;
-    const bool any_log_may_lead = hidden > 0 && (later.hidden_terms > 1 || !last_leader_is_known_);
-    const LogSet delivered = hidden > 0 ? later.delivered | last_leader_delivers_ : later.delivered;
-    for (Server server = 0; server < servers_; ++server) {
-      const LogId goal = goals_[server];
-      if (goal != no_log && !available.contains(goal)) return false;
-      if (any_log_may_lead) continue;
-      LogSet& set = sets[server];
-      const LogSet wanted = goal == no_log ? LogSet() : LogSet::of(goal);
-      if (goal != no_log && !delivered.contains(goal)) {
-        set = set & wanted;
-      } else if (set.contains(0)) {  // the empty log can vote for anyone, and receive anything
-        set = set & (LogSet::of(0) | wanted | later.elected_with);
-      }
-      if (set.empty()) return false;
-    }
-    return true;
-  }
-
-  LogSet all_prefixes(LogSet logs) const {
-    LogSet result;
-    for (; !logs.empty(); logs = logs - result) result = result | tree_.prefixes(logs.highest());
-    return result;
-  }
-
   // Servers with equal goals are interchangeable, so their hashes are added.
   std::uint64_t fingerprint(Term term, const LogSets& sets, std::size_t hidden) const {
     std::uint64_t hash = mix(mix(1, term), hidden);
-    LogSet lost;
+    LogSet all;
     for (Server server = 0; server < servers_; ++server) {
-      std::uint64_t one = mix(2, goals_[server]);
-      for (const std::uint64_t word : sets[server].words()) one = mix(one, word);
-      hash += one;
-      lost = lost | (sets[server] & tree_.lost_entries());
+      hash += mix(mix(2, goals_[server]), sets[server]);
+      all = all | sets[server];
     }
-    lost = all_prefixes(lost) & tree_.lost_entries();
-    for (LogId id = lost.next(0); id != no_log; id = lost.next(id + 1)) {
-      hash = mix(hash, tree_.parent(id));
-    }
-    return hash;
+    return tree_.mix_lost_entries(hash, all);
   }
 
   bool with_drawn_leader(Term term, const LogSets& sets, std::size_t hidden) {
@@ -178,7 +102,7 @@ class Search {
           continue;
         }
         if (elect({term, leader, drawn.elected_with, drawn.ends_with}, sets, hidden)) return true;
-        if (has_lost_entries_ && hidden > 0 && later_[term].hidden_terms > 1 &&
+        if (has_lost_entries_ && hidden > 0 && goals_.hidden_terms(term) > 1 &&
             elect({term, leader, drawn.elected_with, drawn.with_lost_entry}, sets, hidden)) {
           return true;
         }
@@ -188,7 +112,7 @@ class Search {
   }
 
   bool with_hidden_leader(Term term, const LogSets& sets, std::size_t hidden) {
-    const bool keeps_log = term == options_.last_term && last_leader_is_known_;
+    const bool keeps_log = term == options_.last_term && goals_.last_leader_is_known();
     for (const bool appends : {false, true}) {
       if (appends ? keeps_log || !has_lost_entries_ : options_.no_ops) continue;
       for (Server leader = 0; leader < servers_; ++leader) {
@@ -215,10 +139,10 @@ class Search {
     bool is_useful = tree_.leader(choice.term).is_drawn || choice.ends_with != choice.elected_with;
     for (Server server = 0; server < servers_; ++server) {
       if (server == choice.leader) continue;
-      if_not_voter[server] = after_replication(sets[server], choice.ends_with);
+      if_not_voter[server] = tree_.after_replication(sets[server], choice.ends_with);
       is_useful = is_useful || if_not_voter[server] != sets[server];
       if ((sets[server] & allowed).empty()) continue;
-      if_voter[server] = after_replication(sets[server] & allowed, choice.ends_with);
+      if_voter[server] = tree_.after_replication(sets[server] & allowed, choice.ends_with);
       const bool is_free = if_voter[server] == if_not_voter[server];
       (is_free ? free_voters : other_voters) |= 1U << server;
     }
@@ -243,19 +167,9 @@ class Search {
     return false;
   }
 
-  // A follower keeps its log, or takes a prefix of the leader's that it does not have yet.
-  LogSet after_replication(const LogSet& logs, LogId leader) const {
-    LogSet in_all = tree_.prefixes(leader);
-    for (LogId id = logs.next(0); id != no_log; id = logs.next(id + 1)) {
-      in_all = in_all & tree_.prefixes(id);
-      if (in_all == LogSet::of(0)) break;
-    }
-    return logs | (tree_.prefixes(leader) - in_all);
-  }
-
   // Picks one log from each set, from the last term back to the first.
   Run concrete_run() const {
-    std::vector<LogId> ids = goals_;
+    std::vector<LogId> ids = goals_.all();
     for (Server server = 0; server < servers_; ++server) {
       if (ids[server] == no_log) ids[server] = final_sets_[server].next(0);
     }
@@ -268,7 +182,7 @@ class Search {
         step.after.push_back(tree_.log_of(ids[server]));
         ids[server] = server == choice.leader
                           ? choice.elected_with
-                          : previous_log(ids[server], choice.at_election[server]);
+                          : tree_.previous_log(ids[server], choice.at_election[server]);
         step.before.push_back(tree_.log_of(ids[server]));
       }
       step.voters = choose_voters(step.before, step.after, step.leader);
@@ -277,23 +191,11 @@ class Search {
     return run;
   }
 
-  // One of `candidates` that is `log`, or that a leader can turn into it.
-  LogId previous_log(LogId log, const LogSet& candidates) const {
-    if (candidates.contains(log)) return log;
-    LogId id = candidates.next(0);
-    while (tree_.prefixes(id).contains(log)) id = candidates.next(id + 1);
-    return id;
-  }
-
   SearchOptions options_;
   std::size_t servers_;
   Term highest_term_;
   LogTree tree_;
-  std::vector<LogId> goals_;
-  std::vector<Later> later_;  // by term
-  // A hidden leader of the last term still has the log that it won with, so that log is drawn.
-  bool last_leader_is_known_;
-  LogSet last_leader_delivers_;
+  Goals goals_;
 
   std::uint64_t steps_ = 0;
   std::uint64_t max_steps_ = 0;

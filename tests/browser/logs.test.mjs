@@ -48,8 +48,8 @@ onPage('it opens on Figure 8, with the verdict on the first screen', {}, async (
 });
 
 onPage('typing gives the words of the command', {}, async (page) => {
-  const drawings =
-    ['1 2 / 1 2 / 1 3', '1 4 4/1 1 1/1 4 4/1 1 1/2', '1 _ 2', 'a: 1 1 2\nb: ?\nc: -'];
+  const drawings = ['1 2 / 1 2 / 1 3', '1 4 4/1 1 1/1 4 4/1 1 1/2', '1 _ 2', 'a: 1 1 2\nb: ?\nc: -',
+    '1 1 3 / 1 1 / 1 1 / 1 / 1 1', '1 1 3 / 1 1 / 1'];
   for (const text of drawings) {
     await type(page, text);
     const expected = fromCommand(text);
@@ -88,6 +88,8 @@ onPage('a link to a section ends at that section', { hash: '#the-last-term' }, a
 onPage('a mistake replaces the answer, and stays text', { hash: '#logs=1+<img>' }, async (page) => {
   assert.match(await verdict(page), /^Log 1: cannot read '<img>'/);
   assert.equal(await page.locator('.log-checker :is(img, table, a)').count(), 0);
+  await type(page, 'Figure 8\n1 2\n1\n1');
+  assert.match(await verdict(page), /^Line 1: .*if it is a title/);
   await type(page, '1 3');
   await page.getByLabel('Last term of the run').fill('2');
   await settled(page);

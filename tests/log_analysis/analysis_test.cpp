@@ -92,11 +92,13 @@ TEST(LogAnalysis, AnEntryThatEveryWinnerHasCanStillBeLost) {
            {"1 4 / 1 2 6 / 1 2 2 3 5 7 / 1 2 2 3 5 / 1 2 2 3 5 7", 3},
            {"1 1 4 / 1 3 3 5 5 7 / 1 3 3 5 8 / 1 3 3 5 5 7 7 / 1 3 6", 4}}) {
     const Analysis analysis = analysis_of(text);
-    const Log lost = first_entries(analysis.safety->on_majority, analysis.safety->safe.size() + 1);
+    const Safety& textbook = *analysis.textbook;
+    const Log lost = first_entries(textbook.on_majority, textbook.safe.size() + 1);
     for (const Server winner : analysis.winners) {
       EXPECT_TRUE(starts_with(*analysis.drawing.logs[winner], lost)) << text;
     }
-    EXPECT_EQ(analysis.safety->loss.size(), terms) << text;
+    EXPECT_EQ(textbook.loss.size(), terms) << text;
+    check_losses(analysis);
     naive::check_stories(analysis);
   }
 }
@@ -127,13 +129,13 @@ TEST(LogPractice, FiveDrawingsTeachFiveLessonsWhateverTheLastTerm) {
       EXPECT_EQ(analysis.verdict, analysis.by_highest_term) << one_line(drawing);
       broken += analysis.breaks_property ? 1 : 0;
       blocked += analysis.nearby ? 1 : 0;
-      unsafe += analysis.safety && !analysis.safety->loss.empty() ? 1 : 0;
+      unsafe += analysis.safety && !analysis.textbook->loss.empty() ? 1 : 0;
     }
     EXPECT_THAT((std::vector{broken, blocked, unsafe}), ElementsAre(1, 1, 1));
   }
 }
 
-// A teacher may print the key long after the sheet.
+// A teacher may print the key on another machine.
 TEST(LogPractice, ASeedAlwaysGivesTheSameDrawings) {
   EXPECT_EQ(one_line(practice_drawings(3, 5).back()),
             "1 1 1 2 2 4 / 1 1 1 2 2 4 / 1 3 3 / 1 1 1 2 / 1 1 1 2 2");

@@ -36,7 +36,9 @@ class Command(unittest.TestCase):
                                    (["1 3", "--term", "2"], "must be from 3"),
                                    (["1", "--term", "x"], "not an integer"),
                                    (["/dev/zero"], "at most 64 KiB"), (["--key"], "need --sheet"),
-                                   (["1", "--sheet", "2"], "its own drawings")]:
+                                   (["1", "--sheet", "2"], "its own drawings"),
+                                   (["--sheet", "2", "--key"], "--key needs the --seed"),
+                                   (["1 1 2 | 1 1 | 1 1 3"], "put / between logs")]:
             with self.subTest(arguments):
                 done = self.logs(*arguments)
                 self.assertEqual((done.returncode, done.stdout), (2, ""))
@@ -46,6 +48,26 @@ class Command(unittest.TestCase):
         answer = json.loads(self.logs(FIGURE_8, "--json").stdout)
         self.assertEqual([answer[name] for name in ("possible", "can_win", "safe", "last_term")],
                          [True, ["S1", "S2", "S3", "S5"], 1, 5])
+
+    def test_json_has_both_answers_about_safety(self) -> None:
+        for drawing, expected in [(FIGURE_8, (1, 1)), ("1 1 3 / 1 1 / 1 1 / 1 / 1 1", (0, 2))]:
+            answer = json.loads(self.logs(drawing, "--json").stdout)
+            self.assertEqual((answer["safe"], answer["safe_if_nothing_in_flight"]), expected)
+
+    def test_only_the_maker_of_a_default_sheet_can_print_its_key(self) -> None:
+        first, second = self.logs("--sheet", "5"), self.logs("--sheet", "5")
+        self.assertNotEqual(first.stdout, second.stdout)
+        _, _, *arguments = first.stderr.splitlines()[-1].split()
+        seed = arguments[arguments.index("--seed") + 1]
+        self.assertGreater(int(seed), 2**32)
+        self.assertNotIn(seed, first.stdout)
+        rows = re.compile(r"^  S\d  .*", re.MULTILINE)
+        key = self.logs(*arguments).stdout.replace("*", " ")
+        for drawing, answer in zip(first.stdout.split("\nDrawing ")[1:],
+                                   key.split("---- Drawing ")[1:], strict=True):
+            asked = [row.split() for row in rows.findall(drawing)]
+            self.assertEqual([row.split() for row in rows.findall(answer)][:len(asked)], asked)
+            self.assertGreaterEqual(len(asked), 3)
 
     def test_a_file_a_pipe_and_the_full_program_give_the_same(self):
         text = FIGURE_8.replace(" / ", "\r\n")

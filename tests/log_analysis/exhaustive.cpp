@@ -6,6 +6,7 @@
 
 #include "campaign/draw.h"
 #include "log_analysis/naive.h"
+#include "log_analysis/naive_delays.h"
 #include "log_analysis/practice.h"
 #include "log_analysis/properties.h"
 #include "log_analysis/replay.h"
@@ -39,6 +40,12 @@ TEST(Exhaustive, ASampleOfFourServers) { check_sample(4, 4, 2, 2); }
 
 TEST(Exhaustive, ASampleOfFiveServers) { check_sample(5, 3, 2, 1); }
 
+TEST(Exhaustive, DelaysAmongThreeServers) { EXPECT_GT(naive::check_delays(3, 5, 3), 0U); }
+
+TEST(Exhaustive, DelaysAmongFourServers) { EXPECT_GT(naive::check_delays(4, 4, 3), 0U); }
+
+TEST(Exhaustive, DelaysAmongFiveServers) { EXPECT_GT(naive::check_delays(5, 3, 3), 0U); }
+
 TEST(Exhaustive, ALogThatIsNotGivenMayBeAnyLog) {
   const auto truth = naive::reachable(3, 5, 4);
   const std::vector<Log> logs = naive::all_logs(4, 3);
@@ -61,7 +68,7 @@ TEST(Exhaustive, ALogThatIsNotGivenMayBeAnyLog) {
 
 // Few drawings need the argument about later terms, so this picks them: those in which a server
 // that lacks a safe entry is ahead of it, and those in which a loss takes several terms.
-TEST(Exhaustive, AnEntryIsSafeExactlyIfNoFutureLosesIt) {
+TEST(Exhaustive, WithNothingInFlightAnEntryIsSafeExactlyIfNoFutureLosesIt) {
   std::mt19937_64 random(1);
   std::map<std::size_t, int> wanted = {{0, 60}, {2, 10}, {3, 5}};  // by the terms of the loss
   while (!wanted.empty() && !HasFailure()) {
@@ -79,7 +86,8 @@ TEST(Exhaustive, AnEntryIsSafeExactlyIfNoFutureLosesIt) {
     if (--wanted[terms] == 0) wanted.erase(terms);
     SCOPED_TRACE(one_line(drawing));
     naive::check_stories(analysis);
-    EXPECT_EQ(analysis.safety->safe.size(), naive::safe_entries_forever(logs, 9));
+    check_losses(analysis);
+    EXPECT_EQ(analysis.textbook->safe.size(), naive::safe_entries_forever(logs, 9));
   }
 }
 

@@ -166,14 +166,14 @@ inline void check_stories(const Analysis& analysis) {
   for (Server server = 0; server < drawing.size(); ++server) {
     EXPECT_EQ(drawing.logs[server].value_or(end[server]), end[server]);
   }
-  if (!analysis.safety || starts_with(analysis.safety->safe, analysis.safety->on_majority)) return;
-  const Log lost = first_entries(analysis.safety->on_majority, analysis.safety->safe.size() + 1);
-  for (const Log& log : play(end, last, analysis.safety->loss))
-    EXPECT_FALSE(starts_with(log, lost));
+  const auto& textbook = analysis.textbook;
+  if (!textbook || starts_with(textbook->safe, textbook->on_majority)) return;
+  const Log lost = first_entries(textbook->on_majority, textbook->safe.size() + 1);
+  for (const Log& log : play(end, last, textbook->loss)) EXPECT_FALSE(starts_with(log, lost));
 }
 
-// Compares who can win and what is safe. The enumeration looks `terms` terms ahead, and
-// check_stories() covers a loss that takes longer.
+// Compares who can win, and what is safe with nothing in flight. The enumeration looks `terms`
+// terms ahead, and check_stories() covers a loss that takes longer.
 inline void check_futures(const Analysis& analysis, std::size_t terms) {
   const State state = analysis.drawing.given();
   std::vector<Server> winners;
@@ -182,10 +182,10 @@ inline void check_futures(const Analysis& analysis, std::size_t terms) {
   }
   EXPECT_EQ(analysis.winners, winners);
   const std::size_t safe = safe_entries(state, analysis.last_term + 1, terms);
-  if (analysis.safety->loss.size() <= terms + 1) {
-    EXPECT_EQ(analysis.safety->safe.size(), safe);
+  if (analysis.textbook->loss.size() <= terms + 1) {
+    EXPECT_EQ(analysis.textbook->safe.size(), safe);
   } else {
-    EXPECT_LE(analysis.safety->safe.size(), safe);
+    EXPECT_LE(analysis.textbook->safe.size(), safe);
   }
 }
 

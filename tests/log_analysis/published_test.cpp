@@ -44,9 +44,9 @@ TEST(RaftQuiz, Question1) {
 TEST(RaftQuiz, Question2) {
   const Analysis analysis = possible("1 1 2 2 2 2 4 / 1 1 1 3 / 1 1 2 2 2 / 1 / 1 1 2 2 2 2");
   EXPECT_THAT(analysis.safety->safe, ElementsAre(1, 1));
-  EXPECT_THAT(analysis.safety->on_majority, ElementsAre(1, 1, 2, 2, 2));
+  EXPECT_THAT(analysis.textbook->on_majority, ElementsAre(1, 1, 2, 2, 2));
   EXPECT_EQ(winners(analysis), "S1, S2 and S5");
-  EXPECT_EQ(analysis.safety->loss.back().leader, 1U);
+  EXPECT_EQ(analysis.textbook->loss.back().leader, 1U);
 }
 
 TEST(RaftQuiz, Question3) {
@@ -90,7 +90,7 @@ TEST(PublicThreads, StackOverflow76035506) {
 TEST(PublicThreads, StackOverflow46223417) {
   const Analysis c = possible("1 2 4 / 1 2 / 1 2 / 1 / 1 3");
   EXPECT_THAT(c.safety->safe, ElementsAre(1));
-  EXPECT_EQ(c.safety->loss.back().leader, 4U);
+  EXPECT_EQ(c.textbook->loss.back().leader, 4U);
   const Analysis e = possible("1 2 4 / 1 2 4 / 1 2 4 / 1 / 1 3");
   EXPECT_THAT(e.safety->safe, ElementsAre(1, 2, 4));
   EXPECT_EQ(winners(e), "S1, S2 and S3");

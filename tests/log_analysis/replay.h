@@ -1,15 +1,17 @@
 #pragma once
-// Runs the scenario of a possible drawing on chapter 4's program.
+// Runs the scenario of a possible drawing on chapter 4's program, and each loss in its answer.
 
 #include <gtest/gtest.h>
 
 #include "log_analysis/analysis.h"
+#include "log_analysis/loss_replay.h"
 #include "log_analysis/scenario.h"
 #include "scenario/scenario_run.h"
 
 namespace raft::log_analysis {
 
 inline void check_replay(const Analysis& analysis) {
+  check_losses(analysis);
   const std::string text = scenario_text(analysis.drawing, analysis.run);
   auto scenario = parse_scenario(text, "logs.raft");
   ASSERT_TRUE(scenario) << scenario.error().front().message << "\n" << text;

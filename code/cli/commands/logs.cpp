@@ -5,11 +5,13 @@
 
 #include <CLI/CLI.hpp>
 #include <cstdint>
+#include <cstdio>
 #include <expected>
 #include <filesystem>
 #include <limits>
 #include <memory>
 #include <optional>
+#include <random>
 #include <string>
 #include <system_error>
 
@@ -29,6 +31,7 @@ namespace raft {
 namespace {
 
 constexpr std::int64_t max_sheet_drawings = 100;
+constexpr std::int64_t max_seed = std::numeric_limits<std::int64_t>::max();
 constexpr InputLimit drawing_limit{"a drawing", log_analysis::max_drawing_bytes,
                                    log_analysis::max_drawing_bytes,
                                    log_analysis::max_drawing_bytes};
@@ -36,16 +39,20 @@ constexpr InputLimit drawing_limit{"a drawing", log_analysis::max_drawing_bytes,
 constexpr const char* logs_examples =
     R"(Write the term of each entry, with a slash or a new line between servers. Use ?
 for a log that is not given, - for an empty log and _ for a hole. Names, commas,
-brackets, table bars and a row of indexes are optional. The limits are 7
-servers, 20 entries in a log, and terms up to 30.
+brackets, table bars and a row of indexes are optional. Start a title or a
+remark with '# '. The limits are 7 servers, 20 entries in a log, and terms up
+to 30.
+
+An entry counts as safe only if no request that may still be in flight can lose
+it. If the textbook answer differs, which assumes none, you get both.
 
 Examples:
   raft logs "1 2 4 / 1 2 / 1 2 / 1 / 1 3"
       Check the paper's Figure 8, and see how an entry on a majority is lost.
   raft logs drawing.txt --scenario run.raft
       Read the logs from a file, and save a run that produces them.
-  raft logs --sheet 10 --seed 7 --key
-      Print the answers to the sheet with that size and seed.
+  raft logs --sheet 10 > sheet.txt
+      Make a sheet of random drawings, and show the command that prints its key.
 
 Exit codes: 0 possible; 1 impossible; 2 bad input; 3 undecided.)";
 
@@ -103,14 +110,30 @@ int answer_drawing(const LogsOptions& options) {
   return analysis->verdict == log_analysis::Verdict::possible ? exit_good : exit_failed;
 }
 
+int print_sheet(const LogsOptions& options) {
+  const std::size_t size = *options.sheet_size;
+  if (options.seed) {
+    const auto print = options.key ? log_analysis::practice_key : log_analysis::practice_sheet;
+    fmt::print("{}", print(*options.seed, size));
+    return exit_good;
+  }
+  if (options.key) return refuse("--key needs the --seed that was shown when the sheet was made");
+  // Students have this program too, so they must not be able to guess the seed.
+  std::random_device device;
+  const std::uint64_t seed = std::uniform_int_distribution<std::uint64_t>(0, max_seed)(device);
+  fmt::print("{}", log_analysis::practice_sheet(seed, size));
+  std::fflush(stdout);
+  const std::string command = fmt::format("  raft logs --sheet {} --seed {} --key", size, seed);
+  fmt::print(stderr, "\nTo print this sheet's key:\n{}\n", as_typed(command));
+  return exit_good;
+}
+
 int logs_command(const LogsOptions& options) {
   if (options.sheet_size) {
     if (options.logs || options.last_term || options.scenario_file || options.json) {
       return refuse("--sheet makes its own drawings, and takes only --seed and --key");
     }
-    const auto print = options.key ? log_analysis::practice_key : log_analysis::practice_sheet;
-    fmt::print("{}", print(options.seed.value_or(1), *options.sheet_size));
-    return exit_good;
+    return print_sheet(options);
   }
   if (options.key || options.seed) return refuse("--seed and --key need --sheet N");
   if (!options.logs) return refuse("the logs are missing; try: raft logs \"1 1 2 / 1 1 / 1\"");
@@ -148,10 +171,10 @@ void add_logs(CLI::App& app, Chosen& chosen) {
   command.add_option("--sheet", options->sheet_size, "Print this many practice drawings instead")
       ->transform(integer_from(1, max_sheet_drawings))
       ->type_name("N");
-  command.add_option("--seed", options->seed, "Seed for the sheet (default: 1)")
-      ->transform(integer_from(0, std::numeric_limits<std::int64_t>::max()))
+  command.add_option("--seed", options->seed, "Seed for the sheet (default: random)")
+      ->transform(integer_from(0, max_seed))
       ->type_name("SEED");
-  command.add_flag("--key", options->key, "Print the sheet's answers instead of its questions");
+  command.add_flag("--key", options->key, "Print the answers to the sheet with this --seed");
   command.callback([&chosen, options] {
     chosen = [options](const Screen& /*screen*/) { return logs_command(*options); };
   });

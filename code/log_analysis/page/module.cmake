@@ -11,5 +11,6 @@ foreach(property COMPILE_DEFINITIONS COMPILE_OPTIONS LINK_OPTIONS)
 endforeach()
 target_include_directories(logs PRIVATE ${CODE})
 target_include_directories(logs SYSTEM PRIVATE ${HEADERS})
-# Optimizing for size would make the search several times slower.
-set_source_files_properties(${CODE}/log_analysis/search.cpp PROPERTIES COMPILE_OPTIONS -O2)
+# Optimizing for size would make the searches several times slower.
+set_source_files_properties(${CODE}/log_analysis/search.cpp ${CODE}/log_analysis/delay_search.cpp
+  PROPERTIES COMPILE_OPTIONS -O2)

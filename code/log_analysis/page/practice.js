@@ -47,7 +47,7 @@ export function questionForm(answer, onAnswered) {
     h('option', { value: count }, firstEntries(count)));
   // These appear after a "yes", whatever the truth is.
   const further = h('div', { hidden: '' },
-    question('Which servers can win the next election?',
+    question('Which servers can win the next election, with these logs?',
       answer.servers.map((server) => choice('checkbox', 'winner', server, server))),
     h('label', { class: 'safe-question' }, 'Which entries will every future leader have? ',
       h('select', { name: 'safe' }, counts)));
