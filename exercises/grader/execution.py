@@ -99,10 +99,23 @@ class Execution:
         return None
 
 
+def kernel_cpu_seconds(limits: Limits) -> int:
+    """A total is checked by supervise(), which must notice first to name the limit."""
+    return limits.cpu_seconds + (10 if limits.in_total else 0)
+
+
+def ulimit_commands(limits: Limits) -> list[str]:
+    """The limits of prepare_child(), for the sandbox's shell. Without a preexec_fn, Python need not
+    copy this process, which saves much of what the sandbox costs."""
+    seconds = kernel_cpu_seconds(limits)
+    memory = [f"ulimit -v {limits.memory // 1024}"] if limits.limits_address_space else []
+    return [f"ulimit -t {seconds + 1}", f"ulimit -S -t {seconds}", *memory,
+            f"ulimit -f {limits.file_size // 512}", "ulimit -c 0"]
+
+
 def prepare_child(limits: Limits) -> None:
     die_with_parent()
-    # A total is checked by supervise(), which must notice first to name the limit.
-    seconds = limits.cpu_seconds + (10 if limits.in_total else 0)
+    seconds = kernel_cpu_seconds(limits)
     resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds + 1))
     if limits.limits_address_space:
         limit_address_space(limits.memory)
@@ -178,10 +191,11 @@ def execute(command: Sequence[str | Path], limits: Limits, scratch: Path, *,
         environment.update(variables or {}, TMPDIR=str(scratch), HOME=str(scratch),
                            EXERCISE_REPORT=str(report.fileno()))
         process = subprocess.Popen(
-            sandbox.command(command, cwd) if confined else command, cwd=cwd, env=environment,
-            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+            sandbox.command(command, cwd, ulimit_commands(limits)) if confined else command,
+            cwd=cwd, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
             stderr=log if confined else subprocess.STDOUT, pass_fds=[report.fileno()],
-            process_group=group, preexec_fn=functools.partial(prepare_child, limits))
+            process_group=group,
+            preexec_fn=None if confined else functools.partial(prepare_child, limits))
         assert process.stdout
         with process.stdout as pipe:
             child = Child(process.pid, SANDBOX_DEPTH if confined else 0)

@@ -94,10 +94,12 @@ class Sandbox:
             elif option == WRITE or not is_visible:
                 yield from (option, source, str(path))
 
-    def command(self, command: Sequence[str | Path], cwd: Path) -> list[str | Path]:
-        """Its standard error has the log that read_log() takes."""
+    def command(self, command: Sequence[str | Path], cwd: Path,
+                setup: Sequence[str] = ()) -> list[str | Path]:
+        """`setup` has shell commands to run first. Standard error has the log for read_log()."""
+        script = "".join(f"{step} || exit; " for step in setup) + INIT
         return [self.bwrap, *ISOLATION, *self.mount_options(), "--chdir", cwd,
-                "/bin/sh", "-c", INIT, "sh", *command]
+                "/bin/sh", "-c", script, "sh", *command]
 
 
 UNCONFINED = Sandbox("")

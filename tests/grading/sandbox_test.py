@@ -74,6 +74,10 @@ class Limits(grader_test.Limiting):
             done = self.shell(script).done
             self.assertEqual((done.code, done.printed.text), (code, ""))
 
+    def test_the_kernel_has_the_same_limits(self) -> None:
+        script = "cat /proc/self/limits"
+        self.assertEqual(self.shell(script).done.printed, super().shell(script).done.printed)
+
     def test_cpu_time_is_measured(self) -> None:
         self.assertGreater(self.shell("while :; do :; done", cpu_seconds=1).cpu_seconds, 0.8)
         stopped = self.shell("while :; do :; done", cpu_seconds=1, in_total=True)
