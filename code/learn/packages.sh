@@ -11,13 +11,12 @@ BOOK_PACKAGES=(doxygen:doxygen graphviz:dot python3-sphinx:sphinx-build
   'python3-breathe:import breathe' 'python3-myst-parser:import myst_parser'
   'python3-sphinx-copybutton:import sphinx_copybutton' 'furo:import furo')
 EXERCISE_PACKAGES=(python3:python3 'libgtest-dev:<gtest/gtest.h>?' 'libgmock-dev:<gmock/gmock.h>?')
-SANDBOX_PACKAGES=(bubblewrap:bwrap) # for ./learn grade
-! is_macos || SANDBOX_PACKAGES=()
+SANDBOX_PACKAGES=(bubblewrap:bwrap) # for ./learn grade, on Linux
 TEST_PACKAGES=('libgtest-dev:<gtest/gtest.h>' 'libgmock-dev:<gmock/gmock.h>'
   'libbenchmark-dev:<benchmark/benchmark.h>' python3:python3 make:make
   'python3-jsonschema:import jsonschema' 'python3-yaml:import yaml' xz-utils:xz cmark-gfm:cmark-gfm
-  'valgrind:valgrind?' 'codespell:codespell?' 'git:git?' 'procps:ps?'
-  "${SANDBOX_PACKAGES[@]/%/?}")
+  'valgrind:valgrind?' 'codespell:codespell?' 'git:git?' 'procps:ps?')
+[[ $OSTYPE == darwin* ]] || TEST_PACKAGES+=("${SANDBOX_PACKAGES[@]/%/?}")
 SANITIZER_PACKAGES=(clang-19:clang++-19 lld-19:ld.lld-19 libclang-rt-19-dev:)
 COVERAGE_PACKAGES=("${SANITIZER_PACKAGES[@]}" llvm-19:llvm-cov-19)
 # The playground is compiled to WebAssembly.
