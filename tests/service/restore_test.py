@@ -123,19 +123,20 @@ class OneMember(Commands):
         self.assert_succeeds(self.snapshot(*self.save))
         bump = ("--mark-compacted", "--bump-revision")
         for options, code, message in (
-                ((), 2, "needs --bump-revision"),
-                (("--mark-compacted",), 2, "needs --bump-revision"),
                 ((*bump, "0"), 2, "requires a --bump-revision above 0"),
                 *((("--bump-revision", bad), 2, "--bump-revision")
                   for bad in ("", "-1", "1e9", str(2**64)))):
             self.assert_fails(self.restore("--data-dir", "new/a", *options), code, message)
             self.assertFalse((self.folder / "new").exists())
 
-    def test_a_bump_that_could_overflow_leaves_only_the_marker(self):
+    def test_a_bump_that_is_missing_or_could_overflow_leaves_only_the_marker(self):
         self.assert_succeeds(self.snapshot(*self.save))
-        self.assert_fails(self.restore("--data-dir", "new", "--bump-revision", str(2**62)),
-                          1, f"must be at most {2**62 - 3}")
-        self.assertEqual([file.name for file in (self.folder / "new").iterdir()], ["restoring"])
+        for name, options, code, message in (
+                ("x", (), 2, "needs --bump-revision"),
+                ("y", ("--mark-compacted",), 2, "needs --bump-revision"),
+                ("z", ("--bump-revision", str(2**62)), 1, f"must be at most {2**62 - 3}")):
+            self.assert_fails(self.restore("--data-dir", name, *options), code, message)
+            self.assertEqual([file.name for file in (self.folder / name).iterdir()], ["restoring"])
 
     def test_missing_parent_directories_are_created(self):
         self.assert_succeeds(self.snapshot(*self.save))

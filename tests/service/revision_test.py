@@ -62,11 +62,9 @@ class Restore(Recovery):
 
     def advice(self, *command: str) -> str:
         """The command that a restore without a bump prints."""
-        files = sorted(self.folder.rglob("*"))
         refused = self.run_command(*command)
         self.assertEqual(refused.returncode, 2, refused.stderr)
         self.assertIn("Every member needs the same number", refused.stderr)
-        self.assertEqual(sorted(self.folder.rglob("*")), files)
         return refused.stderr.split("\n\n")[1]
 
     def restore(self, file: str, *bump: str) -> None:
@@ -86,6 +84,15 @@ class Restore(Recovery):
             seen = self.assert_continues_after(self.member, seen)
             if not (self.folder / "new").exists():
                 self.save("new")
+
+    def test_a_script_that_ignores_the_refusal_starts_no_empty_member(self) -> None:
+        self.save("backup")
+        self.member.stop()
+        shutil.rmtree(self.folder / "a.raft")
+        self.advice(RAFTD, "snapshot", "restore", "backup", "--name", "a")
+        self.member.start()
+        self.assertEqual(self.member.ended(), 1)
+        self.assertIn("snapshot restore", self.member.log()[self.member.before:])
 
     def test_a_shell_reads_the_printed_command_as_it_was_typed(self) -> None:
         self.save("backup")

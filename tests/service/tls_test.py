@@ -193,6 +193,15 @@ class Certificates(unittest.TestCase):
             with open(self.made("ca.crt"), "rb") as file:
                 self.assertEqual(file.read(), ca)
 
+    def test_certs_does_not_take_an_unreachable_ca_for_a_missing_one(self):
+        for name in ("ca.crt", "ca.key"):
+            os.remove(self.made(name))
+            os.symlink(name, self.made(name))  # a loop, so that stat fails
+        done = subprocess.run([RAFTD, "certs", os.path.join(self.folder, "certs")], check=False,
+                              capture_output=True, encoding="utf-8", timeout=PATIENCE)
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("cannot check whether", done.stderr)
+
     def test_a_key_that_others_can_read_is_refused(self):
         os.chmod(self.made("member.key"), 0o644)
         said = self.said(self.made("member.crt"), self.made("member.key"))

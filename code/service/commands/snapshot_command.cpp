@@ -151,8 +151,7 @@ std::expected<Identity, std::string> identity_of(NewMember told, const Backup& b
   return Identity{.book = *std::move(book), .me = seat};
 }
 
-Done restore(const std::string& file, NewMember told) {
-  if (told.directory.empty()) told.directory = told.name + ".raft";
+Done restore(const std::string& file, const NewMember& told) {
   // This comes first, so that no later error leaves a directory that starts as a new member.
   auto disk = begin_restore(told.directory);
   if (!disk) return std::unexpected(disk.error());
@@ -179,7 +178,10 @@ Done restore(const std::string& file, NewMember told) {
 
 // Members restore separately and must agree on the bump, so no default would be right. Prints the
 // user's command with a safe bump, and returns the exit status.
-int ask_for_bump(const std::string& file, std::vector<std::string> command) {
+int ask_for_bump(const std::string& file, const std::string& directory,
+                 std::vector<std::string> command) {
+  // A script that ignores the exit status must not go on to start an empty member.
+  const bool marked = begin_restore(directory).has_value();
   const auto backup = read_backup(file);
   if (!backup) {
     fmt::print(stderr, "raftd: {}\n", backup.error());
@@ -194,12 +196,13 @@ int ask_for_bump(const std::string& file, std::vector<std::string> command) {
   command.insert(std::ranges::find(command, "--"), {"--bump-revision", std::to_string(*bump)});
   fmt::print(stderr,
              "raftd: restore needs --bump-revision, so that no revision is issued twice.\n"
-             "Nothing was changed. If the old cluster has stopped, this command is safe:\n\n"
+             "Nothing was restored. If the old cluster has stopped, this command is safe:\n\n"
              "  {}\n\n"
              "Every member needs the same number, so use this one on all of them. It comes\n"
              "from the clock: for a later restore, get a new one. With --bump-revision 0,\n"
              "revisions repeat, and watchers can miss writes without an error.\n",
              shell_command(command));
+  if (marked) fmt::print(stderr, "Until a restore succeeds, raftd won't start in {}.\n", directory);
   return 2;
 }
 
@@ -262,10 +265,11 @@ int snapshot_command(const char* program, int count, char** words) {
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? 0 : 2;
   }
+  if (told.directory.empty()) told.directory = told.name + ".raft";
   if (restores->parsed() && restores->count("--bump-revision") == 0) {
     std::vector<std::string> typed(words, words + count);
     typed.insert(typed.begin(), program);
-    return ask_for_bump(file, std::move(typed));
+    return ask_for_bump(file, told.directory, std::move(typed));
   }
   const Done done = saves->parsed()   ? save(endpoint, login, file)
                     : shows->parsed() ? show(file)

@@ -22,9 +22,8 @@ std::expected<store::Revision, std::string> safe_revision_bump(
   if (now >= earliest_plausible_time && target > revision) return target - revision;
   return std::unexpected(fmt::format(
       "cannot choose a revision bump: this machine's clock is behind, or an earlier bump raised "
-      "the revision ({}) above the time in microseconds ({}).\nNothing was changed. Set the clock, "
-      "or add --bump-revision N, where the revision plus N exceeds every revision that a client "
-      "has seen.",
+      "the revision ({}) above the time in microseconds ({}).\nSet the clock, or add "
+      "--bump-revision N, where the revision plus N exceeds every revision that a client has seen.",
       revision, target));
 }
 

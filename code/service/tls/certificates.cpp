@@ -17,6 +17,7 @@
 #include <system_error>
 
 #include "core/ensure.h"
+#include "net/marker_file.h"
 
 namespace raft::service {
 namespace {
@@ -158,9 +159,11 @@ std::expected<void, std::string> make_certificates(const std::string& directory,
   ::mkdir(directory.c_str(), 0700);  // writing tells whether it is there
   const std::string authority_path = directory + "/ca";
   Signed authority = read(authority_path);
-  std::error_code ignored;
-  if (!std::filesystem::exists(authority_path + ".crt", ignored) &&
-      !std::filesystem::exists(authority_path + ".key", ignored)) {
+  const auto has_certificate = net::file_exists(authority_path + ".crt");
+  if (!has_certificate) return std::unexpected(has_certificate.error());
+  const auto has_key = net::file_exists(authority_path + ".key");
+  if (!has_key) return std::unexpected(has_key.error());
+  if (!*has_certificate && !*has_key) {
     authority = make_authority();
     if (auto written = write(authority, authority_path); !written) return written;
   } else if (!authority.certificate || !authority.key ||
