@@ -150,7 +150,7 @@ FuzzerState state_of(const Stage& stage) {
   return state;
 }
 
-TEST(Exhaustive, TheFuzzersStatesArePossibleAndTheirCommittedEntriesAreSafe) {
+TEST(Exhaustive, TheFuzzersStatesArePossibleAndTheirCommittedEntriesAreSafeInATextbook) {
   std::set<FuzzerState> states;
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
     std::string text;
@@ -167,7 +167,9 @@ TEST(Exhaustive, TheFuzzersStatesArePossibleAndTheirCommittedEntriesAreSafe) {
     if (logs.size() < 2 || last_term > max_term || std::ranges::any_of(logs, is_long)) continue;
     const Analysis analysis = *analyze(naive::drawing_of(logs), last_term);
     ASSERT_EQ(analysis.verdict, Verdict::possible) << one_line(analysis.drawing);
-    ASSERT_TRUE(starts_with(analysis.safety->safe, committed)) << one_line(analysis.drawing);
+    // Another run may reach the same logs without the commit, and with a request in flight.
+    ASSERT_TRUE(starts_with(analysis.textbook->safe, committed)) << one_line(analysis.drawing);
+    check_losses(analysis);
     const Log longest = std::ranges::max(logs, {}, &Log::size);
     const auto is_prefix = [&](const Log& log) { return starts_with(longest, log); };
     diverged += std::ranges::all_of(logs, is_prefix) ? 0U : 1U;
