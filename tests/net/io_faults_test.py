@@ -120,7 +120,7 @@ class Recovery(Replicas):
                 self.check(injection, outcome)
 
         self.calls.at_each_call(self.recover, check, (KILL,))
-        calls = self.calls.record.read_text()
+        calls = self.calls.record.read_text(encoding="utf-8")
         self.assertLess(calls.index("create ./new/recovering"), calls.index("flock ./old"))
 
     def test_over_an_unfinished_copy(self) -> None:

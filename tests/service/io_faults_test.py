@@ -222,7 +222,7 @@ class Restore(Members):
         self.assertEqual(sorted(os.listdir(self.calls.folder)), ["a.raft", "backup"])
 
     def test_neither_it_nor_a_first_start_overwrites_the_remains_of_a_log(self) -> None:
-        (self.old / "log/raftd.log").write_text("the operator's own")
+        (self.old / "log/raftd.log").write_text("the operator's own", encoding="utf-8")
         for kept in ("*.wal", "0*.snapshot", "manifest", "raftd.log"):
             with self.subTest(kept):
                 shutil.rmtree(self.directory, ignore_errors=True)

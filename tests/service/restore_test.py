@@ -171,7 +171,7 @@ class BesideEtcd(Commands):
             (self.folder / directory / "member/snap").mkdir(parents=True)
         for name, text in (("named", "name: m1"), ("old", "data-dir: old"),
                            ("new", "data-dir: from-file")):
-            (self.folder / f"{name}.yml").write_text(text + "\n")
+            (self.folder / f"{name}.yml").write_text(text + "\n", encoding="utf-8")
 
     def test_it_does_not_start_empty(self) -> None:
         files = sorted(self.folder.rglob("*"))
