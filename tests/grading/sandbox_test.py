@@ -207,18 +207,18 @@ class Toolchains(InClassroom):
         lua = write(home / ".local/share/lua/bin/lua", "#!/bin/sh\necho lua works")
         write(home / ".local/bin/zig", "#!/bin/sh\necho zig works")
         (home / ".local/bin/lua").symlink_to(os.path.relpath(lua, home / ".local/bin"))
-        write(home / ".cargo/registry/crate", "crate is there")
+        write(home / ".cargo/registry/package", "package is there")
         private = [write(home / name) for name in (
             "exam.txt", ".local/bin/upload-marks", ".local/share/notes", "course/bin/upload-marks",
             ".cargo/credentials.toml", ".nvm/versions/node/v1/etc/npmrc")]
         private.append(write(home / ".cargo/config.toml", f"token = '{SECRET}'"))
-        script = ('node; ruby; lua; zig; cat "$CARGO_HOME/registry/crate"\n'
+        script = ('node; ruby; lua; zig; cat "$CARGO_HOME/registry/package"\n'
                   f"{{ echo >'{nvm}/lib/data'; }} 2>/dev/null && echo can write\n")
         output = self.build_output(script + printing_readable(*private), **self.variables(
             nvm / "bin", home / ".rbenv/shims", home / ".local/bin", home / "course/bin"),
             CARGO_HOME=str(home / ".cargo"))
         self.assertEqual(output.splitlines(), ["node works", "ruby works", "lua works", "zig works",
-                                               "crate is there", "finished"])
+                                               "package is there", "finished"])
 
     def test_a_virtual_environment_in_the_course_folder(self) -> None:
         top = self.room.top
