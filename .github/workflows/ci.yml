@@ -60,10 +60,12 @@ jobs:
       # --init reaps the processes that tests kill, and Chromium needs shared memory. LeakSanitizer
       # uses ptrace. Two storage tests mount a tmpfs, which takes SYS_ADMIN and no AppArmor profile;
       # otherwise they are skipped, and a skip fails the run. The checkpoints run programs in
-      # memory, which Docker's /dev/shm forbids, so they get /ram.
+      # memory, which Docker's /dev/shm forbids, so they get /ram. The grader's sandbox needs
+      # namespaces and a /proc of its own.
       options: >-
         --init --shm-size=1g --tmpfs=/ram:exec --cap-add=SYS_PTRACE
         --cap-add=SYS_ADMIN --security-opt=apparmor=unconfined
+        --security-opt=seccomp=unconfined --security-opt=systempaths=unconfined
     steps:
       - name: Install Git
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
