@@ -331,9 +331,9 @@ class Exemptions(RepositoryTest):
     def test_a_restored_file_is_exempt(self):
         self.assert_new_after([{"a.h": None}, {"a.h": numbered("apple")}], [])
 
-    def test_a_fixture_does_not_take_the_exemption_from_its_original(self):
-        self.assert_new_after(
-            [{f"tests/compat/{self.baseline}/a.h": numbered("apple"), "a.h": numbered("pear")}], [])
+    def test_a_past_copy_does_not_take_the_exemption_from_its_original(self):
+        copy = "tests/compat/old/a.h"
+        self.assert_new_after([{copy: numbered("apple"), "a.h": numbered("pear")}], [copy])
 
     def test_a_shallow_clone_fails_with_the_remedy(self):
         self.write({"b.h": ""})
