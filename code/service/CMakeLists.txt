@@ -12,7 +12,7 @@ endif()
 set(OPTION_SOURCES app/load_config.cpp app/option_help.cpp app/option_table.cpp
   app/option_value.cpp app/options.cpp app/unsupported_options.cpp listener/listen_urls.cpp
   tls/certificate_dates.cpp)
-set(INPUT_SOURCES app/config_file.cpp app/option_sources.cpp base/duration.cpp
+set(INPUT_SOURCES app/config_file.cpp app/plain_yaml.cpp base/duration.cpp
   base/log_line.cpp datadir/identity.cpp http/http_connection.cpp http/http_listener.cpp
   http/http_tls.cpp listener/acceptor.cpp listener/client_protocol.cpp
   http2/request_scanner.cpp http2/status_rewriter.cpp
@@ -23,15 +23,14 @@ list(APPEND INPUT_SOURCES base/log_outputs.cpp ${JWT_SOURCES} ${OPTION_SOURCES})
 if(NOT INPUT_MISSING)
   add_library(raft-input STATIC EXCLUDE_FROM_ALL ${INPUT_SOURCES})
   target_link_libraries(raft-input PUBLIC raft-member fmt::fmt OpenSSL::SSL
-    PRIVATE CLI11::CLI11 nlohmann_json::nlohmann_json Threads::Threads)
+    PRIVATE nlohmann_json::nlohmann_json Threads::Threads)
   target_compile_definitions(raft-input PRIVATE RAFT_VERSION="${PROJECT_VERSION}")
   target_link_libraries(raft-input PRIVATE ${YAML_CPP} ${JWT_LIBRARIES})
-  target_link_libraries(raft-input PRIVATE Iconv::Iconv)
-  compile_alone(app/config_file.cpp app/option_sources.cpp)
-  # The options are one unit of the unity build, and everything else is another.
+  # The unity build has three units: the options, the users of yaml-cpp, and everything else.
   set_target_properties(raft-input PROPERTIES UNITY_BUILD_MODE GROUP)
   set_source_files_properties(${INPUT_SOURCES} PROPERTIES UNITY_GROUP input)
   set_source_files_properties(${OPTION_SOURCES} PROPERTIES UNITY_GROUP options)
+  set_source_files_properties(app/config_file.cpp app/plain_yaml.cpp PROPERTIES UNITY_GROUP yaml)
   optimise(-O1 raft-input)
   compile_alone(http/http_connection.cpp auth/signing_key.cpp)
 endif()

@@ -42,12 +42,6 @@ if(NOT OPENSSL_FOUND OR NOT EXISTS "${OPENSSL_INCLUDE_DIR}/openssl/ssl.h")
 endif()
 raftd_needs_header(libboost-dev BOOST_BEAST boost/beast.hpp)
 raftd_needs_library(libyaml-cpp-dev YAML_CPP yaml-cpp yaml-cpp/yaml.h)
-find_library(SEPARATE_ICONV iconv) # part of glibc, but a library of its own in conda-forge
-if(NOT SEPARATE_ICONV)
-  set(Iconv_IS_BUILT_IN TRUE) # saves a run of the compiler
-endif()
-find_package(Iconv QUIET)
-raftd_needs_targets(libc6-dev Iconv::Iconv)
 set(INPUT_MISSING ${RAFTD_MISSING})
 if(NOT RAFT_SERVICE)
   return()

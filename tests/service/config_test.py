@@ -6,7 +6,6 @@
 
 import json
 import os
-import random
 import re
 import shutil
 import subprocess
@@ -225,15 +224,16 @@ class File(ConfigTest):
         self.assertEqual(expected["name"], "b")
         urls = "http://127.0.0.1:4,http://127.0.0.1:5"
         for variant in (
-                "\ufeff" + clean, clean.replace("\n", "\r\n"), clean.replace("\n", "\r"),
-                clean.encode("utf-16"), clean.rstrip(), f"---\n{clean}...\n", clean + "---\n",
+                "\ufeff" + clean, clean.replace("\n", "\r\n"),
+                ("# Gr\u00f6\u00dfe\n" + clean.replace("\n", " # \u00e9\n")).encode("cp1252"),
+                clean.rstrip(), f"---\n{clean}...\n", clean + "---\n",
                 clean.replace("\n", "  # comment\n\n"), clean.replace("\n", "\t# comment\n"),
                 clean.replace(",", ", "), clean.replace(",", " ,\n  "),
-                clean + "data-dir: # later\n", clean + "data-dir: ~\n", clean + "data-dir: ''\n",
-                clean + "data-dir: null\nsnapshot-count:\n", clean.replace(urls, f"[{urls}]"),
+                clean + "trace: # later\n", clean + "trace: ~\n", clean + "trace: ''\n",
+                clean + "trace: null\nsnapshot-count:\n", clean.replace(urls, f"[{urls}]"),
                 clean.replace(urls, "\n  - " + urls.replace(",", "\n  - ")),
                 clean.replace(urls, ">\n  " + urls), clean.replace(":5", ":5/"),
-                clean.replace(urls, f"&urls {urls}\nadvertise-client-urls: *urls"),
+                clean.replace("5s", "5s #seconds"), "initial-cluster:\n" + clean,
                 clean.replace("8589934592", "8.589934592e+09"), clean.replace("5s", "5000000000"),
                 json.dumps(dict(line.split(": ") for line in clean.splitlines()), indent=2)):
             with self.subTest(variant):
@@ -280,36 +280,59 @@ class File(ConfigTest):
 
     def test_what_is_not_a_configuration_file(self):
         self.assertIn(".: Is a directory", self.error("--config-file=."))
-        self.assertIn("not a text file", self.error(self.file(b"\x7fELF\0")))
+        for content in (b"\x7fELF\0", self.CLEAN.encode("utf-16"), "name: a\4b"):
+            self.assertIn("not a text file; save it as UTF-8", self.error(self.file(content)))
         self.assertIn("larger than 1 MiB", self.error(self.file("#" * (2**20 + 1))))
 
-    def test_files_in_the_line_format_keep_their_meaning(self):
-        """Release 8a6770fb split each line at its first colon, and removed quotes."""
-        chance = random.Random(1)
-        texts = ("plain", "a: b", "*x", "&x y", "!x", "@x", "%x", "[x]", "{x}", "`x", "a#b", "|",
-                 r"C:\new", r"a\qb", "- x", "no", "007")
-        for _ in range(40):
-            expected = {name: chance.choice(texts)
-                        for name in ("data-dir", "trace", "initial-cluster-token")}
-            content = ""
-            for name, text in expected.items():
-                indent, before, after = (chance.choice(("", "", " ", "\t")) for _ in range(3))
-                quote = chance.choice(("", "", "'", '"'))
-                comment = chance.choice(("", " # comment"))
-                content += f"{indent}{name}{before}:{after or chance.choice(('', ' ', ' '))}"
-                content += f"{quote}{text}{quote}{comment}\n"
-            values = self.values(self.file(content))
-            self.assertEqual({name: values.get(name) for name in expected}, expected, content)
+    def test_what_yaml_reads_in_a_surprising_way_is_an_error(self):
+        for lines, message in (
+                ("trace: &t x", "an anchor"), ("trace: &t", "an anchor"), ("trace: *t", "an alias"),
+                ("trace: !t x", "a tag"), ("trace: !t", "a tag"), ("trace: ! x", "a tag"),
+                ("trace: !!str x", "a tag"), ("log-outputs: [a, &b c]", "an anchor"),
+                ("socket-options: &s {}", "an anchor"), ("<<: *defaults", "an alias"),
+                (r'trace: "C:\new"', "an escape"), (r'trace: "C:\Users"', "single quotes"),
+                ("trace: |", "no value follows"), ("trace: >-\n  # comment", "no value follows"),
+                ("trace: /disk #2", "at the '#'"), ("initial-cluster-token: #1", "at the '#'"),
+                ("log-outputs: [a #2\n  ]", "at the '#'"), ("trace: [x]", "single quotes"),
+                ("trace: a: b", "single quotes"), ("trace:x", "a space after the colon"),
+                ("trace: x\n  y", "continues on the next line"),
+                ("trace: |\n  x\n  y", "continues on the next line"),
+                ("# comment\rtrace: x", "LF or CRLF"), ("name: b", "already set on line 1")):
+            for start, end in (("", "\n"), ("\ufeff", "\r\n")):
+                content = f"{start}name: a\n{lines}\nmetrics: basic\n".replace("\n", end)
+                with self.subTest(content):
+                    self.assertRegex(self.error(self.file(content)),
+                                     rf"\Araftd: c.yml:2: .*{re.escape(message)}")
 
-    def test_a_literal_reading_that_differs_from_yaml_is_reported(self):
-        self.assertEqual(self.values(self.file("name: &n a"))["name"], "&n a")
-        self.assertIn("c.yml:1: reading name literally", self.warnings)
-        self.assertEqual(self.values(self.file("---\nname: &n a"))["name"], "a")
+    def test_an_option_never_becomes_part_of_the_value_above_it(self):
+        for content in ("trace:\n  data-dir:x", "log-outputs: stderr\n  data-dir:x",
+                        "log-outputs: |\n  data-dir: x", "log-outputs: >\n  data-dir: x"):
+            with self.subTest(content):
+                self.assertRegex(self.error(self.file(content)), r"\Araftd: c.yml:2: YAML ")
 
-    def test_an_existing_data_directory_named_null_is_still_used(self):
-        (self.folder / "null").mkdir()
-        (self.folder / "null/identity").touch()
-        self.assertEqual(self.values(self.file("data-dir: null"))["data-dir"], "null")
+    def test_single_quotes_keep_any_text(self):
+        for text in ("&x y", "*x", "!x", "a: b", "[x]", "|", "/disk #2", r"C:\new", "~", "null"):
+            values = self.values(self.file(f"data-dir: '{text}' #comment"))
+            self.assertEqual(values["data-dir"], text)
+
+    def test_unquoted_text_is_not_converted(self):
+        for text in ("no", "007", "1e3", "a#b", r"C:\new", "a&b*c!"):
+            self.assertEqual(self.values(self.file(f"data-dir: {text}"))["data-dir"], text)
+
+    def test_a_null_data_directory_is_an_error_unless_another_is_given(self):
+        for null in ("", "~", "null", "NULL", "''", "# later"):
+            file = self.file(f"name: a\ndata-dir: {null}\n")
+            for variables in ({}, {"ETCD_DATA_DIR": "x"}):
+                self.assertRegex(self.error(file, **variables),
+                                 r"\Araftd: c.yml:2: --data-dir has no value.*remove the line")
+            self.assertEqual(self.values(file, "--data-dir=x")["data-dir"], "x")
+        self.assertEqual(self.values(self.file("data-dir:\ndata-dir: x"))["data-dir"], "x")
+
+    def test_a_key_without_a_certificate_is_an_error(self):
+        for side in ("", "peer-"):
+            message = f"--{side}key-file requires --{side}cert-file"
+            self.assertIn(f"c.yml:1: {message}", self.error(self.file(f"{side}key-file: k")))
+        self.assertIn("ETCD_KEY_FILE: --key-file requires", self.error(ETCD_KEY_FILE="k"))
 
 
 class Systemd(ConfigTest):

@@ -162,7 +162,7 @@ class Setups(unittest.TestCase):
         (member,) = self.members(1)
         text = SAMPLE.format(client=member.client_url, peer=member.peer_url)
         Path(self.folder, "etcd.yml").write_text(text, encoding="utf-8")
-        self.start(member, "--config-file", "etcd.yml")
+        self.start(member, "--config-file", "etcd.yml", "--data-dir", "data")
         self.assert_one_cluster(member)
 
     def test_a_static_cluster_with_one_dash(self):

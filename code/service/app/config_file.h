@@ -1,7 +1,6 @@
 #pragma once
 /// @file
-/// Reads the configuration file: etcd's YAML format, or the older format of one `name: value` per
-/// line, which is not always valid YAML.
+/// Reads the configuration file, which is in etcd's YAML format.
 
 #include <expected>
 #include <string>
@@ -18,15 +17,10 @@ struct OptionSetting {
   std::string source;  ///< "raftd.conf:3", "ETCD_NAME"
 };
 
-struct ConfigFile {
-  std::vector<OptionSetting> settings = {};  ///< without those that have no value
-  std::vector<std::string> warnings = {};
-};
-
+/// Omits the options that have no value, except that a null `data-dir` is returned as empty.
 /// Fails if the file is unreadable, larger than 1 MiB or malformed, or if it has an option twice or
 /// one that is not in `table`. An error starts with the file's name and, if possible, the line.
-/// Overwrites the fields that `table` is bound to.
-std::expected<ConfigFile, std::string> read_config_file(const std::string& path,
-                                                        const OptionTable& table);
+std::expected<std::vector<OptionSetting>, std::string> read_config_file(const std::string& path,
+                                                                        const OptionTable& table);
 
 }  // namespace raft::service

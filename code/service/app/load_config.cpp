@@ -133,12 +133,10 @@ class ConfigLoader {
       path = found->value;
     }
     if (path.empty()) return {};
-    Config scratch;
-    const auto file = read_config_file(path, option_table(scratch));
-    if (!file) return std::unexpected(file.error());
-    loaded_.warnings.insert(loaded_.warnings.end(), file->warnings.begin(), file->warnings.end());
-    loaded_.etcd_directory = etcd_directory_of(file->settings);
-    return apply(file->settings);
+    const auto settings = read_config_file(path, table_);
+    if (!settings) return std::unexpected(settings.error());
+    loaded_.etcd_directory = etcd_directory_of(*settings);
+    return apply(*settings);
   }
 
   // etcd reads its flags and variables only if there is no file.
@@ -162,6 +160,12 @@ class ConfigLoader {
       return std::unexpected(subject +
                              " is accepted only on the command line, so that a restart cannot "
                              "repeat it by accident");
+    }
+    // `~` or a template's unset variable would start the member without its data.
+    if (option.name == "data-dir" && value.empty() && !typed) {
+      return std::unexpected(subject +
+                             " has no value (YAML reads ~ and null as none); write the directory's "
+                             "path, or remove the line to use the default");
     }
     if (option.support == Support::implemented || value.empty() || value == option.accepted) {
       return {};

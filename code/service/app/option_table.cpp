@@ -86,8 +86,7 @@ OptionTable client_rows(Config& c) {
       {"max-request-bytes", number(c.max_request_bytes, "BYTES", 1024, 64 << 20),
        "Maximum size of a request"},
       {"max-txn-ops", number(c.max_txn_ops, "N", 1, unbounded, Zero::is_default),
-       "Maximum number of operations in a transaction. Raise it only when no member runs version "
-       "0.2 or earlier"},
+       "Maximum number of operations in a transaction"},
       {"max-concurrent-streams",
        number(c.max_concurrent_streams, "N", 1, unbounded, Zero::is_default),
        "Maximum number of open gRPC calls on one connection"},
@@ -219,21 +218,15 @@ std::vector<std::string> OptionSpec::names() const {
   return all;
 }
 
-OptionTable tls_option_table(TlsOptions& tls) {
-  OptionTable table;
-  add_group(table, "Client TLS", client_tls_rows(tls));
-  add_group(table, "Peer TLS", peer_tls_rows(tls));
-  add_group(table, "Client and peer TLS", shared_tls_rows(tls));
-  return table;
-}
-
 OptionTable option_table(Config& config) {
   OptionTable table;
   add_group(table, "Member", member_rows(config));
   add_group(table, "Clustering", clustering_rows(config));
   add_group(table, "Storage and compaction", storage_rows(config));
   add_group(table, "Client requests", client_rows(config));
-  for (OptionSpec& row : tls_option_table(config.tls)) table.push_back(std::move(row));
+  add_group(table, "Client TLS", client_tls_rows(config.tls));
+  add_group(table, "Peer TLS", peer_tls_rows(config.tls));
+  add_group(table, "Client and peer TLS", shared_tls_rows(config.tls));
   add_group(table, "Authentication", authentication_rows(config));
   add_group(table, "Monitoring and logging", monitoring_rows(config));
   add_group(table, "Unsafe options", unsafe_rows(config));

@@ -54,8 +54,7 @@ using OptionTable = std::vector<OptionSpec>;
 /// values and outlive the table.
 OptionTable option_table(Config& config);
 
-/// The parts of option_table().
-OptionTable tls_option_table(TlsOptions& tls);
+/// The last part of option_table().
 OptionTable unsupported_option_table();
 
 /// The row with this name or alias, or null.

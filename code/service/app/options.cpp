@@ -37,26 +37,16 @@ Checked check_key_pair(const TlsFiles& files, std::string_view prefix) {
   if (files.used() && files.key.empty()) {
     return std::unexpected(fmt::format("{0}cert-file requires {0}key-file", prefix));
   }
+  if (!files.used() && !files.key.empty()) {
+    return std::unexpected(fmt::format("{0}key-file requires {0}cert-file", prefix));
+  }
 
-  for (const auto& [name, path] : {std::pair("cert-file", files.certificate),
-                                   std::pair("key-file", files.used() ? files.key : ""),
-                                   std::pair("trusted-ca-file", files.trusted)}) {
+  for (const auto& [name, path] :
+       {std::pair("cert-file", files.certificate), std::pair("key-file", files.key),
+        std::pair("trusted-ca-file", files.trusted)}) {
     if (path.empty() || ::access(path.c_str(), R_OK) == 0) continue;
     const std::string reason = std::generic_category().message(errno);
     return std::unexpected(fmt::format("{}{}: cannot read {}: {}", prefix, name, path, reason));
-  }
-  return {};
-}
-
-// Earlier releases accepted a key without a certificate, except on the command line.
-Checked check_unused_keys(const Config& config, LoadedConfig& loaded) {
-  for (const auto& [prefix, files] :
-       {std::pair("", &config.tls.clients), std::pair("peer-", &config.tls.peers)}) {
-    if (files->used() || files->key.empty()) continue;
-    const std::string& source = loaded.sources.at(fmt::format("{}key-file", prefix));
-    const std::string problem = fmt::format("--{0}key-file requires --{0}cert-file", prefix);
-    if (source == command_line_source) return std::unexpected(problem);
-    loaded.warnings.push_back(fmt::format("{}: {}, and is ignored", source, problem));
   }
   return {};
 }
@@ -392,7 +382,6 @@ std::expected<Options, int> options_in(int count, char** words) {
   if (loaded->request == LoadedConfig::Request::version) {
     return print_and_exit("raftd " RAFT_VERSION "\n");
   }
-  if (auto done = check_unused_keys(config, *loaded); !done) return usage_error(done.error());
   auto options = make_options(config);
   if (!options) return usage_error(with_sources(options.error(), table, *loaded));
   options->etcd_directory = loaded->etcd_directory;

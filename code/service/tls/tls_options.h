@@ -9,10 +9,6 @@
 #include "service/tls/tls_files.h"
 #include "service/tls/tls_versions.h"
 
-namespace CLI {
-class App;
-}
-
 namespace raft::service {
 
 struct TlsOptions {
@@ -31,9 +27,6 @@ struct TlsOptions {
   std::string peer_names = {};
   std::string peer_hosts = {};
 };
-
-/// For programs that parse their options with CLI11. Defined in app/option_sources.cpp.
-void add_tls_options(CLI::App& app, TlsOptions& options);
 
 /// Says the same in all fields, once the options are typed, and limits what this process speaks.
 /// @param directory  of the member: its own certificates are kept there
