@@ -1,7 +1,7 @@
 #pragma once
 /// @file
 /// Just enough HTTP/2 (RFC 9113) to fail every call of a gRPC client with a readable message.
-/// Earlier releases of raftd used gRPC between members, and they log this message.
+/// A client that connects to the peer port by mistake shows it to its user.
 
 #include <cstddef>
 #include <string>

@@ -103,7 +103,7 @@ class JsonWebTokens(unittest.TestCase):
                 *((name, "rsa") for name in ("RS256", "RS384", "RS512", "PS256", "PS384", "PS512")),
                 ("ES256", "p256"), ("ES384", "p384"), ("ES512", "p521"), ("EdDSA", "ed"),
                 ("HS256", "secret"), ("HS384", "secret"), ("HS512", "secret"),
-                ("HS256", "long-secret"), ("HS512", "long-secret"), ("RS256", "short-rsa")):
+                ("HS256", "long-secret"), ("HS512", "long-secret")):
             with self.subTest(method=method, key=key):
                 self.start(f"sign-method={method},priv-key={key},ttl=10m")
                 ours = self.client.call("Authenticate", name="root", password="password").token
@@ -170,6 +170,8 @@ class JsonWebTokens(unittest.TestCase):
         for options, message in (
                 ("HS256,priv-key=short-secret", "has 31 bytes, but HS256 needs a secret of"),
                 ("HS256,pub-key=secret", "HS256 needs priv-key"),
+                ("RS256,priv-key=short-rsa", "RS256 needs an RSA key of at least 2048 bits"),
+                ("RS256,pub-key=short-rsa.pub", "RS256 needs an RSA key of at least 2048 bits"),
                 ("PS256,priv-key=short-rsa", "PS256 needs an RSA key of at least 2048 bits"),
                 ("ES384,priv-key=p256", "ES384 needs an EC key on curve P-384"),
                 ("ES256,priv-key=secp256k1", "ES256 needs an EC key on curve P-256"),

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """raftd's peer port without TLS: handshakes, malformed frames, addresses, incarnations, and
-members of a release that used gRPC between peers.
+connections to the wrong port.
 
     peer_protocol_test.py RAFTD [TEST]
 """
@@ -28,7 +28,7 @@ except ImportError:
     sys.exit(77)
 
 RAFTD = os.path.abspath(sys.argv[1])
-UPGRADE = "Stop all members, upgrade them together"
+WRONG_PORT = "A client or a peer URL has the wrong port"
 HTTP2_PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
 HTTP2_SETTINGS = b"\0\0\0\4\0\0\0\0\0"
 
@@ -125,42 +125,38 @@ class WrongPort(PeerPort):
             call = channel.unary_unary("/etcdserverpb.KV/Put").future(b"", timeout=PATIENCE)
             self.assertRegex(call.details(), "^this is raftd's peer port.*--listen-client-urls")
 
-
-class MixedReleases(PeerPort):
-    def test_an_older_member_that_dials_gets_the_reason_and_causes_one_warning(self):
+    def test_clients_on_the_peer_port_cause_one_warning(self):
         member = self.start(self.cluster(3).members[0])
         for _ in range(3):
-            with socket.create_connection(address_of(member), timeout=PATIENCE) as older:
-                older.sendall(HTTP2_PREFACE + HTTP2_SETTINGS)
-                self.assertEqual(older.recv(9), HTTP2_SETTINGS)
-        member.wait_until_it_says(UPGRADE)
-        with grpc.insecure_channel(member.peer_url.removeprefix("http://"),
-                                   [("grpc.enable_http_proxy", 0)]) as channel:
-            call = channel.stream_stream("/raftpb.Peer/Talk")(iter([b""]), timeout=PATIENCE)
-            self.assertIn(UPGRADE, call.details())
+            with socket.create_connection(address_of(member), timeout=PATIENCE) as client:
+                client.sendall(HTTP2_PREFACE + HTTP2_SETTINGS)
+                self.assertEqual(client.recv(9), HTTP2_SETTINGS)
+        member.wait_until_it_says(WRONG_PORT)
         self.assertEqual(int(status_of(member).get("leader", 0)), 0)
-        self.assertEqual(member.log().count(UPGRADE), 1)
+        self.assertEqual(member.log().count(WRONG_PORT), 1)
 
-    def test_dialing_an_older_member_causes_one_warning(self):
-        member, older, _ = self.cluster(3).members
-        with socket.create_server(address_of(older)) as listener:
+    def test_dialing_a_client_port_causes_one_warning(self):
+        member, other, _ = self.cluster(3).members
+        with socket.create_server(address_of(other)) as listener:
             member.start()
             for _ in range(6):
                 self.accept_from(listener).sendall(HTTP2_SETTINGS)
-            member.wait_until_it_says(f"cannot reach b at {older.peer_url}: the other side uses")
-        self.assertEqual(member.log().count(UPGRADE), 1)
+            member.wait_until_it_says(f"cannot reach b at {other.peer_url}: the other side uses")
+        self.assertEqual(member.log().count(WRONG_PORT), 1)
 
-    def test_joining_older_members_fails_and_stores_no_identity(self):
+    def test_joining_through_a_client_port_fails_and_stores_no_identity(self):
         cluster = self.cluster(2)
-        older, member = cluster.members
+        other, member = cluster.members
         cluster.tell(member, "--initial-cluster-state", "existing")
-        with socket.create_server(address_of(older)) as listener:
+        with socket.create_server(address_of(other)) as listener:
             member.start()
             self.accept_from(listener).sendall(HTTP2_SETTINGS)
             self.assertEqual(member.ended(), 1)
-        self.assertIn(UPGRADE, member.log())
+        self.assertIn("probably a client port", member.log())
         self.assertEqual(os.listdir(os.path.join(cluster.folder, "b.raft")), [])
 
+
+class Joining(PeerPort):
     def test_a_failed_join_suggests_member_add_only_if_the_member_was_not_added(self):
         cluster = self.cluster(1)
         founder, joiner = cluster.members[0], Member(cluster.folder, "b", *free_ports(3))

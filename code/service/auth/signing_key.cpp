@@ -32,9 +32,9 @@ constexpr int min_jose_rsa_bits = 2048;
 constexpr std::size_t max_key_file_bytes = std::size_t{1} << 20;
 constexpr std::size_t max_token_bytes = std::size_t{64} << 10;
 
-// The methods that etcd accepts. Release 0.1 took RSA keys of any size for RS256.
+// The methods that etcd accepts.
 constexpr auto signing_methods = std::to_array<SigningMethod>({
-    {"RS256", EVP_PKEY_RSA, 512},
+    {"RS256", EVP_PKEY_RSA, min_jose_rsa_bits},
     {"RS384", EVP_PKEY_RSA, min_jose_rsa_bits},
     {"RS512", EVP_PKEY_RSA, min_jose_rsa_bits},
     {"PS256", EVP_PKEY_RSA, min_jose_rsa_bits},
@@ -82,13 +82,9 @@ std::string base64url_decode(std::string_view text) {
   return bytes;
 }
 
-// libjose supports neither EdDSA nor short RSA keys. Their signatures need no conversion, so
-// OpenSSL handles them directly.
+// libjose does not support EdDSA. Its signatures need no conversion, so OpenSSL handles them
+// directly.
 using DigestContext = std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)>;
-
-const EVP_MD* digest_for(EVP_PKEY* key) {
-  return EVP_PKEY_get_base_id(key) == EVP_PKEY_RSA ? EVP_sha256() : nullptr;
-}
 
 // Empty on failure.
 std::string sign_with_openssl(EVP_PKEY* key, std::string_view text) {
@@ -96,15 +92,14 @@ std::string sign_with_openssl(EVP_PKEY* key, std::string_view text) {
   auto size = static_cast<std::size_t>(EVP_PKEY_get_size(key));
   std::string signature(size, '\0');
   auto* const out = reinterpret_cast<unsigned char*>(signature.data());
-  const bool done =
-      EVP_DigestSignInit(context.get(), nullptr, digest_for(key), nullptr, key) == 1 &&
-      EVP_DigestSign(context.get(), out, &size, bytes_of(text), text.size()) == 1;
+  const bool done = EVP_DigestSignInit(context.get(), nullptr, nullptr, nullptr, key) == 1 &&
+                    EVP_DigestSign(context.get(), out, &size, bytes_of(text), text.size()) == 1;
   return done ? signature : "";
 }
 
 bool verify_with_openssl(EVP_PKEY* key, std::string_view text, std::string_view signature) {
   const DigestContext context(EVP_MD_CTX_new(), EVP_MD_CTX_free);
-  return EVP_DigestVerifyInit(context.get(), nullptr, digest_for(key), nullptr, key) == 1 &&
+  return EVP_DigestVerifyInit(context.get(), nullptr, nullptr, nullptr, key) == 1 &&
          EVP_DigestVerify(context.get(), bytes_of(signature), signature.size(), bytes_of(text),
                           text.size()) == 1;
 }
@@ -178,7 +173,7 @@ std::expected<SigningKey, std::string> SigningKey::from(const Key& key, const st
       (type == EVP_PKEY_EC ? bits == method.bits : bits >= method.bits)) {
     SigningKey result;
     result.method_ = &method;
-    if (type == EVP_PKEY_ED25519 || (type == EVP_PKEY_RSA && bits < min_jose_rsa_bits)) {
+    if (type == EVP_PKEY_ED25519) {
       result.key_ = key;
       return result;
     }

@@ -92,8 +92,10 @@ std::expected<Identity, std::string> join_cluster(const AddressBook& configured,
       if (attempt && attempt->error.empty()) return joined_identity(*attempt);
       const std::string& url = peer.peer_urls.front();
       if (!attempt && attempt.error().kind == net::Failure::Kind::http2) {
-        return std::unexpected(fmt::format("{} uses HTTP/2. Unless that is a client port, {}.", url,
-                                           upgrade_together));
+        return std::unexpected(fmt::format(
+            "{} uses HTTP/2, so it is probably a client port. Put the member's peer URL in "
+            "--initial-cluster.",
+            url));
       }
       // A member's own answer tells more than the failure to reach another one.
       const bool responded = attempt || attempt.error().kind == net::Failure::Kind::rejected;

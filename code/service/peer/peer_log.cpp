@@ -7,7 +7,6 @@
 
 #include "service/base/log_line.h"
 #include "service/peer/peer_access.h"
-#include "service/peer/peer_protocol.h"
 #include "service/tls/tls_policy.h"
 #include "text/readable.h"
 
@@ -82,9 +81,9 @@ void PeerLog::retain(const member::AddressBook& book) {
 void PeerLog::report_http2(const std::string& address) {
   if (!is_due(next_http2_report_, std::chrono::minutes(10))) return;
   log_line(Gravity::warning,
-           fmt::format("{} uses HTTP/2 on a peer connection. Unless a client or a peer URL has the "
-                       "wrong port, {}",
-                       address, upgrade_together));
+           fmt::format("{} uses HTTP/2 on a peer connection. A client or a peer URL has the wrong "
+                       "port",
+                       address));
 }
 
 }  // namespace raft::service

@@ -20,7 +20,7 @@ namespace {
 
 constexpr const char* wrong_port_hint =
     "this is raftd's peer port. Connect clients to the client port (--listen-client-urls, 2379 by "
-    "default). If a member logs this error, ";
+    "default)";
 
 constexpr const char* started_with_another_directory =
     "it was started with another data directory than before, and is stopping";
@@ -61,7 +61,7 @@ std::expected<std::unique_ptr<PeerNetwork>, std::string> PeerNetwork::start(
                                 .tls = *std::move(tls),
                                 .max_frame_bytes = max_peer_frame_bytes(settings.max_request_bytes),
                                 .max_descriptor = max_peer_descriptor(),
-                                .grpc_refusal = std::string(wrong_port_hint) + upgrade_together,
+                                .grpc_refusal = wrong_port_hint,
                                 .accepts_plaintext = settings.tls.allows_plaintext};
   std::unique_ptr<PeerNetwork> network(
       new PeerNetwork(loop, std::move(options), self, incarnations, recorder, settings));

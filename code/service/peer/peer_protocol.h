@@ -21,11 +21,6 @@
 
 namespace raft::service {
 
-/// The explanation for a cluster that mixes gRPC and framed peer connections.
-inline constexpr const char* upgrade_together =
-    "the members run raftd releases with incompatible peer protocols (gRPC and framed TCP). Stop "
-    "all members, upgrade them together, then start them again";
-
 /// The reason for rejecting a member that has run with another directory. The dialer recognizes
 /// this text, so it is part of the protocol. It begins with etcd's words, which people search for.
 inline constexpr const char* already_bootstrapped =
