@@ -60,7 +60,7 @@ ORDER = [
 
 # The same rule holds for the subfolders of code/service/.
 SERVICE_ORDER = ["proto", "base", "http2", "tls", "auth", "datadir", "tracing", "metrics", "peer",
-                 "runtime", "listener", "rpc", "http", "shutdown", "commands", "app"]
+                 "runtime", "listener", "rpc", "http", "shutdown", "commands", "app", "systemd"]
 MAX_SERVICE_FILES = 26
 # What raftd must not include, although it comes earlier.
 SIMULATOR = {"linearizability", "simulation", "scenario", "bugs", "plain_host", "explorer",

@@ -19,7 +19,7 @@ from secure_cluster import Authority, certificates
 
 RAFTD = os.path.abspath(sys.argv[1])
 HERE = Path(__file__).resolve().parent
-APP = HERE.parents[1] / "code/service/app"
+SYSTEMD = HERE.parents[1] / "code/service/systemd"
 PAGE = HERE.parents[1] / "docs/operations/configuration.md"
 
 
@@ -338,7 +338,7 @@ class File(ConfigTest):
 class Systemd(ConfigTest):
     def setUp(self):
         super().setUp()
-        self.unit = (APP / "raftd.service.in").read_text(encoding="utf-8")
+        self.unit = (SYSTEMD / "raftd.service.in").read_text(encoding="utf-8")
 
     def test_the_unit_is_valid(self):
         path = self.folder / "raftd.service"
@@ -368,7 +368,7 @@ class Systemd(ConfigTest):
             self.assertIn("chmod 600", self.error(*flags))
 
     def test_the_sample_file_is_valid_with_and_without_its_example(self):
-        sample = (APP / "raftd.conf").read_text(encoding="utf-8")
+        sample = (SYSTEMD / "raftd.conf").read_text(encoding="utf-8")
         self.assertEqual(self.values(self.file(sample))["data-dir"], "/var/lib/raftd")
         certificates(RAFTD, str(self.folder / "certs"))
         example = re.sub(r"(?m)^#(?=[a-z#]|  )", "", sample).replace("/etc/raftd/", "certs/")
