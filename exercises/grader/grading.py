@@ -323,8 +323,6 @@ class GradingRun:
                     self.announce(saved, time.monotonic() - started)
         with contextlib.suppress(BrokenPipeError):
             print(summary(self.grades), flush=True)
-        if self.options.omission_note:
-            log(textwrap.fill(self.options.omission_note, 80, break_on_hyphens=False))
         if not all(grade.is_complete for grade in self.grades):
             log("grade: the grader failed on some checks, so their points are left empty. Fix the "
                 "cause shown above, and run it again.")

@@ -22,7 +22,7 @@ from private_scenarios import Scenario, find_scenarios
 from program import LIMITS, OURS
 from reports import FORMATS, Report, is_report
 from selection import UsageError as UsageError
-from selection import EDITIONS, omission_note, select, select_exercises
+from selection import select, select_exercises
 from system import usable_cores
 from weights import exercise_weights
 
@@ -49,8 +49,6 @@ What to grade (default: --exercises all --levels all):
   --main-path             The main path; with --exercises 2-4, only in those
                           chapters
   --exercises LIST        Exercises, ranges or chapters, as in 4a-4c,2.1-2.4,3
-  --edition VERSION       Include the exercises added up to 0.5 or 0.6 (default:
-                          the original 102, or the main path of 0.5)
   --levels LIST           Own-Raft levels, as in 1-14,16; either list can be all
 
 Private scenarios, run on each student's own Raft (default: none):
@@ -117,7 +115,6 @@ class Options:
     command: Command | None
     weights: dict[str, float]  # by exercise number
     partial_credit: bool
-    omission_note: str
     scenarios: list[Scenario]
     scenario_feedback: bool
     confined: bool
@@ -227,7 +224,6 @@ def parse(arguments: Sequence[str]) -> Options:
     parser.add_argument("--scenarios", action="append", default=[], type=Path)
     parser.add_argument("--scenario-feedback", action="store_true")
     parser.add_argument("--no-sandbox", action="store_true")
-    parser.add_argument("--edition", choices=EDITIONS[1:])
     parser.add_argument("--partial-credit", action="store_true")
     parser.add_argument("--weights", action="append", default=[])
     parser.add_argument("--command")
@@ -248,8 +244,7 @@ def parse(arguments: Sequence[str]) -> Options:
     exercises, levels = all_exercises(), all_levels()
     check_folder(given.folder, exercises)
     default = ["all"] if given.main_path or not given.levels else []
-    lists = given.exercises or default
-    selected = select_exercises(exercises, lists, given.main_path, given.edition or EDITIONS[0])
+    selected = select_exercises(exercises, given.exercises or default, given.main_path)
     if not selected and (given.weights or given.partial_credit):
         raise UsageError("--weights and --partial-credit apply only to exercises; add --exercises "
                          "or --main-path")
@@ -269,6 +264,5 @@ def parse(arguments: Sequence[str]) -> Options:
                     memory=given.memory_limit, compile_memory=given.compile_memory_limit,
                     output=given.output_limit * MB, build_time=given.build_time_limit)
     return Options(given.folder, selected, levels, reports, given.jobs, budget, command,
-                   exercise_weights(given.weights, exercises), given.partial_credit,
-                   omission_note(exercises, lists, given.main_path, selected), scenarios,
+                   exercise_weights(given.weights, exercises), given.partial_credit, scenarios,
                    given.scenario_feedback, not given.no_sandbox)

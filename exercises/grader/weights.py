@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 
 from exercise import KINDS, Exercise
-from selection import EDITIONS, UsageError, parts_of, select_exercises
+from selection import UsageError, parts_of, select_exercises
 
 
 def exercise_weights(lists: Sequence[str], exercises: Sequence[Exercise]) -> dict[str, float]:
@@ -28,4 +28,4 @@ def named_by(name: str, exercises: Sequence[Exercise]) -> list[Exercise]:
         return [one for one in exercises if one.kind == name]
     if name.isalpha() and name != "all":
         raise UsageError(f"--weights: there is no kind '{name}'; the kinds are {', '.join(KINDS)}")
-    return select_exercises(exercises, [name], False, EDITIONS[-1], "--weights")
+    return select_exercises(exercises, [name], False, "--weights")

@@ -292,16 +292,19 @@ class Selecting(unittest.TestCase):
         self.assertEqual(self.selected("--main-path", "--exercises", "1,6.2"),
                          ["1a", "1b", "1c", "6.2"])
         self.assertEqual(self.selected("--exercises", "1c-2b,2.3"), ["1c", "2a", "2b"])
-        self.assertEqual(len(self.selected("--main-path")), 63)
-        whole = self.parse("--main-path", "--edition", "0.6")
+        whole = self.parse("--main-path")
         self.assertCountEqual(whole.exercises, [one for one in EXERCISES.values() if one.step])
         self.assertEqual(whole.levels, [])
         for text, message in (("1z", "no '1z'"), ("1a-1.4", "mixes"), ("2b-2a", "backwards")):
             self.assertRaisesRegex(options.UsageError, message, self.parse, "--exercises", text)
 
-    def test_a_newer_exercise_is_selected_only_by_name(self):
-        self.assertEqual(self.selected("--exercises", "1.4-2.1"), ["1.4", "2.1"])
-        self.assertEqual(self.selected("--exercises", "1.4-1.5"), ["1.4", "1.5"])
+    def test_all_a_chapter_and_a_range_leave_nothing_out(self):
+        self.assertEqual(self.selected(), [*EXERCISES])
+        self.assertEqual(self.selected("--exercises", "all"), [*EXERCISES])
+        self.assertEqual(self.selected("--exercises", "4"),
+                         [number for number in EXERCISES if number.startswith("4.")])
+        self.assertEqual(self.selected("--exercises", "1.4-2.1"), ["1.4", "1.5", "2.1"])
+        self.assertEqual(self.selected("--exercises", "4f-5a"), ["4f", "4g", "5a"])
 
     def test_a_loose_file_is_recognized_by_its_label(self):
         room = Classroom(self.addCleanup)

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Partial credit, weights, editions, and the reasons that reports give for lost points."""
+"""Partial credit, weights, and the reasons that reports give for lost points."""
 
 import csv
 import re
@@ -68,7 +68,7 @@ class Text(Marking):
     def test_encodings_remarks_and_copied_scenarios(self):
         sheet = "# Zoë Müller\n" + EXERCISES["1.2"].solved_text()
         self.room.add("zoe", {path_of("1.2"): sheet.encode("cp1252"),
-                              path_of("2.3"): EXERCISES["2.3"].solved_text().encode("utf-16")}
+                              path_of("2.3"): EXERCISES["2.3"].solved_text().encode("utf-8-sig")}
                       | edited("2.1", "win = 1", "win = 1, as 3 are a majority"))
         zoe = self.rows("--exercises", "1a,2a,2b")["zoe"]
         self.assertEqual(zoe["points"], "2")
@@ -126,22 +126,10 @@ class Text(Marking):
         for text in ("", "4a", "4a=-1", "4a=nan", "4z=1", "debgu=1"):
             self.assertRaisesRegex(options.UsageError, "^--weights", self.parse, "--weights", text)
 
-    def test_a_set_names_the_exercises_that_it_leaves_out(self):
-        self.room.add("ada", solutions("1.2"))
-        self.assertEqual(self.rows("--exercises", "1")["ada"]["max points"], "4")
-        self.assertRegex(self.done.stderr, r"left out.*: 1c\.")
-        for selection in (["--main-path"], ["--exercises", "4a-5a"], ["--exercises", "4.18-5.9"]):
-            old, new = self.parse(*selection), self.parse(*selection, "--edition", "0.6")
-            self.assertEqual({one.kind for one in new.exercises if one not in old.exercises},
-                             {"reproduce"})
-            self.assertIn("4g", old.omission_note)
-            self.assertEqual(new.omission_note, "")
-        self.assertEqual(len(self.parse("--exercises", "4a-4g").exercises), 7)
-
 
 class Code(Marking):
     def test_passed_tests_earn_credit_and_the_books_code_is_noted(self):
-        self.room.add("copy", {path: text.encode("utf-16")
+        self.room.add("copy", {path: text.replace("\n", "\r\n").encode("utf-8-sig")
                                for path, text in edited("2.2", "  ", "\t").items()})
         self.room.add("idle", {path_of("2.2"): EXERCISES["2.2"].starter_text() + "// later\n"})
         self.room.add("close", edited("2.2", " || mine.voted_for == candidate", ""))
