@@ -87,6 +87,10 @@ class Keeping {
     const text = file ? await file.text() : '';
     const exercises = fromFile(text);
     this.file.value = '';
+    if (text.includes('\0')) {
+      this.says.textContent = `${file.name} is not UTF-8 text. Save it as UTF-8.`;
+      return;
+    }
     this.says.textContent = exercises
       ? importFile(exercises, text)
       : 'That is not a progress file. Use one from "Export progress" or "./learn exercise export".';

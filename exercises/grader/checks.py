@@ -22,7 +22,7 @@ from exercise import Exercise
 from locations import ROOT
 from own_command import BUILD_SECONDS
 from private_scenarios import ScenarioLevel, item_of, level_variables
-from program import END, LIMITS, OURS, SAID_AS, CannotTell, Done, text_of
+from program import END, LIMITS, OURS, SAID_AS, CannotTell, Done
 from results import Diagnosis, Item, Result, Status, exercise_item
 from sandbox import LINK, READ, WRITE, Sandbox
 from toolchain import BuildError, Recipe
@@ -203,10 +203,6 @@ class Checker:
     def text_exercise(self, exercise: Exercise) -> Result:
         item = exercise_item(exercise)
         file = self.workspace / "my" / exercise.name / exercise.file
-        try:
-            text_of(file)
-        except CannotTell as problem:
-            return self.result(item, Status.MALFORMED, str(problem))
         try:
             found = verdict.KINDS[exercise.kind](exercise, file, run=self.simulate)
         except Failure as failure:

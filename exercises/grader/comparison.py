@@ -4,10 +4,10 @@ import functools
 import re
 from pathlib import Path
 
-from decoding import decode
 from exercise import Exercise
 from locations import ROOT
 from own_command import SOURCE_SUFFIXES, STARTERS
+from program import decode
 
 # The complete Rafts that every clone has, in tests/exercises, and the starter for each.
 BOOKS_RAFTS = {"python/raft.py": "raft.py", "javascript/raft.js": "raft.js",

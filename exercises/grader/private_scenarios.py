@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from battery import Level
-from decoding import decode
 from escaping import one_line
+from program import NOT_TEXT, decode
 from results import Item, Result, level_item
 from selection import UsageError
 
@@ -70,7 +70,10 @@ def read_scenario(file: Path) -> Scenario:
     if file.stat().st_size > MAX_SIZE:
         raise UsageError(f"--scenarios: {file} is larger than {MAX_SIZE:,} bytes; shorten it "
                          "with 'repeat'")
-    return Scenario(one_line(file.stem), file, decode(file.read_bytes()))
+    text = decode(file.read_bytes())
+    if "\0" in text:
+        raise UsageError(f"--scenarios: {file} {NOT_TEXT}")
+    return Scenario(one_line(file.stem), file, text)
 
 
 def find_scenarios(paths: Sequence[Path], submissions: Path) -> list[Scenario]:

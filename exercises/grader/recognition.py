@@ -7,8 +7,8 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from pathlib import PurePosixPath
 
-from decoding import decode
 from file_names import original_name, uploaded_name
+from program import decode
 from sources import Entry, Malformed
 
 MIN_LINE_LENGTH = 20  # shorter lines, such as "servers 5", could be in any answer
@@ -50,7 +50,8 @@ def text_in(entry: Entry) -> str:
         content = entry.read()
     except Malformed:
         return ""
-    return decode(content)
+    # A file in UTF-16 must be recognized too, or it would be reported as missing.
+    return re.sub("[\0\ufffd]", "", decode(content))
 
 
 def long_lines(text: str) -> set[str]:

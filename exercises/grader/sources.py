@@ -19,9 +19,9 @@ from pathlib import Path, PurePosixPath
 from typing import IO
 
 from carried import BROWSER_RAFT, HEADING, own_raft_in
-from decoding import decode
 from execution import MB
 from exercise import Exercise
+from program import NOT_TEXT, decode
 
 MAX_ARCHIVE_SIZE = 50 * MB
 MAX_UNPACKED_SIZE = 200 * MB  # of the archives that one submission keeps in memory
@@ -187,7 +187,10 @@ class ArchiveReader:
 def list_export(entry: Entry, exercises: Iterable[Exercise]) -> list[Entry]:
     """The answers and the Raft in a file from "Export progress". Its results are ignored."""
     try:
-        export = json.loads(decode(entry.read()))
+        content = decode(entry.read())
+        if "\0" in content:
+            raise Malformed(NOT_TEXT)
+        export = json.loads(content)
         if export[HEADING] == 1:
             texts = {PurePosixPath(exercise.name, exercise.file):
                      export["exercises"].get(exercise.name, {}).get("mine")

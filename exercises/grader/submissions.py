@@ -7,7 +7,6 @@ from dataclasses import dataclass, field
 from pathlib import Path, PurePosixPath
 
 from checks import CHECKOUT_LINKS
-from decoding import compilable
 from execution import MB
 from exercise import Exercise
 from extension import bug_notice
@@ -16,13 +15,16 @@ from languages import (BY_FILE, KNOWN_FILES, OTHER_LANGUAGE, OWN_RAFT, Detection
                        own_raft_work)
 from layout import Layout
 from locations import ROOT
-from own_command import LANGUAGES, SOURCE_SUFFIXES, Language
+from own_command import GENERATED, LANGUAGES, SOURCE_SUFFIXES, Language
+from program import NOT_TEXT
 from recognition import Recognizer, Work
 from results import Status
+from source_files import compilable
 from sources import Entry, Malformed
 from uploads import Uploads
 
 GO_PROGRAM = OWN_RAFT.parent / LANGUAGES["go"].command.text
+TEXT_SUFFIXES = SOURCE_SUFFIXES | {".txt", ".raft"}  # --command may also name a .jar
 MAX_COPIED_SIZE = 32 * MB
 MAX_COPIED_FILES = 2000
 BAD_NAME_ERRORS = (errno.EEXIST, errno.EISDIR, errno.ENOTDIR, errno.ENAMETOOLONG)
@@ -48,6 +50,7 @@ class Submission:
     workspace: Path  # contains the copy, as my/
     error: str = ""  # why the whole submission is malformed
     files: set[PurePosixPath] = field(default_factory=set)
+    not_text: list[PurePosixPath] = field(default_factory=list)  # sources in UTF-16, for example
     rejected: dict[PurePosixPath, str] = field(default_factory=dict)
     ambiguous: dict[PurePosixPath, str] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
@@ -81,6 +84,9 @@ class Submission:
             return Status.MALFORMED, self.error
         if file in self.ambiguous:
             return Status.MALFORMED, self.ambiguous[file]
+        for path in self.not_text:  # the program may need any source in its language
+            if file in path.parents or (file.parent in path.parents and file.suffix == path.suffix):
+                return Status.MALFORMED, f"my/{path} {NOT_TEXT}."
         if file == OWN_RAFT.parent:  # --command names no file
             is_there = any(file in path.parents for path in self.files)
             return None if is_there else (Status.MISSING, f"my/{file} was not submitted.")
@@ -97,8 +103,8 @@ class Submission:
         content = (self.workspace / "my" / file).read_bytes()
         if not content.strip():
             return Status.MALFORMED, f"my/{file} is empty."
-        if file.suffix == ".h" and b"\0" in content:
-            return Status.MALFORMED, f"my/{file} contains NUL bytes. Save it as UTF-8 text."
+        if file.suffix in TEXT_SUFFIXES and b"\0" in content:
+            return Status.MALFORMED, f"my/{file} {NOT_TEXT}."
         return None
 
 
@@ -149,7 +155,10 @@ class Unpacker:
             if size > MAX_COPIED_SIZE:
                 raise too_large
             if entry.path.suffix in SOURCE_SUFFIXES:
-                content = compilable(content, entry.path.suffix)
+                if b"\0" not in content:
+                    content = compilable(content, entry.path.suffix)
+                elif GENERATED.isdisjoint(entry.path.parts):
+                    submission.not_text.append(entry.path)
             write_copy(submission.workspace / "my", entry.path, content)
             submission.files.add(entry.path)
         if skipped := [f"{path} ({problem})" for path, problem in submission.rejected.items()

@@ -13,11 +13,11 @@ from pathlib import Path
 
 import builds
 import crashes
-from conversion import convert_cpp
 from exercise import EXERCISES, MY
 from heard import Heard
 from look import working, wrapped
 from program import BUILD, LIMITS, SANITIZERS, CannotTell, make, perform, running
+from source_files import check_cpp
 from verdict import compiler_words, lasting, warnings_in, why_it_ended
 
 HOME = EXERCISES / "own-raft"
@@ -142,7 +142,7 @@ def build(sanitize=False):
         return ""
     builds.build_shared_code("own-raft-battery")
     target = SANITIZED.name if sanitize else PROGRAM.name
-    convert_cpp(MINE.parent)
+    check_cpp(MINE.parent)
     with working("compiling ..."):
         code, said = make(target)
     if code != 0:
@@ -155,8 +155,9 @@ def call(*words, sanitize=False, command=None, **environment):
     if command:
         command.check_directory()
         raft = os.path.abspath(builds.full_program())
-        return perform([raft, "own-raft", f"--command={command.text}", *words],
-                       seconds=COMMAND_SECONDS, cwd=command.directory, **environment)
+        with command.readable_directory() as directory:
+            return perform([raft, "own-raft", f"--command={command.text}", *words],
+                           seconds=COMMAND_SECONDS, cwd=directory, **environment)
     checks = SANITIZERS if sanitize else {"memory": LIMITS.memory}
     return crashes.run(SANITIZED if sanitize else PROGRAM, words, MINE, seconds=PATIENCE,
                        cwd=os.getcwd(), **checks, **environment)

@@ -9,7 +9,7 @@ from commands import Refused
 from exercise import set_aside
 from locations import localized
 from own_command import FOLDER, current_directory
-from program import known, text_of
+from program import decode, known, text_of
 from progress import Progress
 from setting import give_compile_flags
 
@@ -110,10 +110,14 @@ def merged(saved: Progress, facts: dict[str, Any]) -> Progress:
                     best=max(saved.best, facts.get("best", 0)))
 
 
+def has_text(file: Path, text: str) -> bool:
+    return file.is_file() and decode(file.read_bytes()) == text
+
+
 def write_beside(file: Path, text: str) -> None:
     """Saves another version of the file, unless it or one of its backups has that text."""
     file.parent.mkdir(parents=True, exist_ok=True)
-    if any(one.is_file() and text_of(one) == text for one in file.parent.glob(f"{file.name}*")):
+    if any(has_text(one, text) for one in file.parent.glob(f"{file.name}*")):
         return
     number, copy = 1, file.with_name(f"{file.name}.imported")
     while copy.exists():
@@ -125,7 +129,7 @@ def write_beside(file: Path, text: str) -> None:
 
 def write(file, text):
     """What stood there before is kept beside it."""
-    if file.exists() and text_of(file) == text:
+    if has_text(file, text):
         return
     if file.exists():
         print(f"Your previous file was saved as {set_aside(file).name}")

@@ -7,8 +7,7 @@ import tempfile
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from decoding import decode
-from program import CannotTell, perform
+from program import CannotTell, decode, perform
 
 VERSION = 17
 CLASSES = "build/classes"

@@ -9,11 +9,12 @@ from pathlib import Path
 
 import java_build
 from battery import TICK, wait_for
-from conversion import convert_sources
 from heard import Heard, cut
+from locations import MY
 from look import working, wrapped
 from own_command import SOURCE_SUFFIXES, Command, language_of, walk
 from program import CannotTell, Done, perform, running
+from source_files import check_text
 
 MAX_MESSAGE_LINES = 30
 
@@ -58,11 +59,13 @@ def build(command: Command, meanwhile: Callable[[], None] = lambda: None) -> Non
     command.check_directory()
     if missing := missing_tool(command):
         raise CannotTell(missing)
-    if command.build != java_build.BUILD:  # which compiles converted copies
-        convert_sources(file for file in command.watched_files() if file.suffix in SOURCE_SUFFIXES)
+    suffixes = SOURCE_SUFFIXES & {file.suffix for file in command.files()} or SOURCE_SUFFIXES
+    check_text(file for file in command.watched_files()
+               if file.suffix in suffixes and file.is_relative_to(MY))
     if not command.build:
         return
-    with build_directory(command.build, command.directory) as directory:
+    with (command.readable_directory() as sources,
+          build_directory(command.build, sources) as directory):
         run_build(command, directory, meanwhile)
 
 

@@ -5,6 +5,7 @@ the first line, and its directory is on the second, relative to my/own-raft or t
 Any further lines are `--build COMMAND` and `--build-time-limit SECONDS`.
 """
 
+import contextlib
 import filecmp
 import glob
 import itertools
@@ -17,10 +18,10 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 import java_build
-from decoding import compilable
 from locations import HOME, INSTALLED, MY, ROOT, for_shell
-from program import CannotTell
+from program import CannotTell, text_of
 from shared_files import write_atomically
+from source_files import in_utf8
 
 FOLDER = MY / "own-raft"
 REMEMBERED = FOLDER / "command.txt"
@@ -78,6 +79,14 @@ class Command:
         if not self.directory.is_dir():
             raise CannotTell(f"cannot run {self}, because that directory does not exist; pass "
                              "--command again from your program's directory")
+
+    def readable_directory(self) -> contextlib.AbstractContextManager[Path]:
+        """Where to build or run it. Python and Go reject another code page, even in a comment."""
+        language = language_of(self)
+        suffix = Path(language.file).suffix if language else ""
+        if language and suffix in (".py", ".go") and self.build in ("", language.command.build):
+            return in_utf8(self.directory, suffix)
+        return contextlib.nullcontext(self.directory)
 
     def from_anywhere(self) -> str:
         """The command for a shell in the directory to which the tutor's paths are relative."""
@@ -190,8 +199,7 @@ def remember(command: Command) -> Command:
 def remembered() -> Command | None:
     """The reader's command, or None if they write C++ or have not started."""
     if REMEMBERED.exists():
-        content = compilable(REMEMBERED.read_bytes(), REMEMBERED.suffix)  # a path keeps its bytes
-        lines = content.decode("utf-8-sig", errors="surrogateescape").splitlines()
+        lines = text_of(REMEMBERED, "surrogateescape").splitlines()  # a path keeps its bytes
         if lines and lines[0].strip():
             options = dict(line.strip().partition(" ")[::2] for line in lines[2:])
             limit = options.get("--build-time-limit", str(BUILD_SECONDS))

@@ -3,6 +3,7 @@
 import contextlib
 import fcntl
 import functools
+import io
 import json
 import os
 import re
@@ -15,7 +16,6 @@ import time
 from dataclasses import dataclass
 from pathlib import Path
 
-from decoding import decode
 from exercise import ROOT
 from heard import Heard, hear
 from locations import INSTALLED, MY, for_shell, localized
@@ -27,6 +27,7 @@ RAFT = Path(os.environ.get("RAFT_PROGRAM", BUILD / "bin/raft"))
 SECONDS = 120                    # by the clock: even on a machine with much other work
 SAID_AS = "RAFT_PROGRAM_NAME"    # how the raft program calls itself: as the reader does
 END = "= the end"                # the last line of a report: the program has not ended before
+NOT_TEXT = "is not UTF-8 text. Save it as UTF-8"    # follows the name of a file
 
 
 @dataclass(frozen=True)
@@ -65,12 +66,17 @@ def limit(limits):
     limit_address_space(limits.memory)
 
 
-def text_of(file):
-    """The reader's file, however their editor saved it."""
-    text = decode(file.read_bytes())
+def decode(content: bytes, errors: str = "replace") -> str:
+    """The text, with LF line endings. Another code page comes out with the wrong letters, which
+    does no harm in a comment. UTF-16 and binary files come out with NULs."""
+    return io.TextIOWrapper(io.BytesIO(content), "utf-8-sig", errors).read()
+
+
+def text_of(file, errors="replace"):
+    """The reader's file. Text that will be written back needs the errors "surrogateescape"."""
+    text = decode(file.read_bytes(), errors)
     if "\0" in text:
-        raise CannotTell(f"{known(file)} contains NUL bytes, so it isn't UTF-8 text. Save the file "
-                         "as plain text in UTF-8.")
+        raise CannotTell(f"{known(file)} {NOT_TEXT}.")
     return text
 
 

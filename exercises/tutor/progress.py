@@ -18,7 +18,7 @@ from dataclasses import dataclass, replace
 from exercise import MY
 from locations import localized
 from look import wrapped
-from program import known, text_of
+from program import decode, known, text_of
 from shared_files import locked, write_atomically
 
 FILE = MY / "progress.txt"
@@ -74,7 +74,7 @@ class Book:
         self.all = {}
         self.now = ""
         self.strange = {}      # lines that are not understood, by their number
-        text = text_of(self.file) if self.file.exists() else ""
+        text = text_of(self.file, "surrogateescape") if self.file.exists() else ""
         for number, line in enumerate(text.splitlines(), 1):
             name, _, said = line.strip().partition(" ")
             progress = parsed(said)
@@ -88,6 +88,7 @@ class Book:
     def complaint(self):
         """What to tell the reader about the strange lines."""
         number, line = next(iter(self.strange.items()))
+        line = decode(line.encode(errors="surrogateescape"))
         more = f" (and {len(self.strange) - 1} more)" if len(self.strange) > 1 else ""
         return wrapped(f"{known(self.file)}:{number}: '{line.strip()}' is not understood, so the "
                        f"tutor ignores this line{more}. Fix it or delete it.")

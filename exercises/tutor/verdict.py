@@ -10,12 +10,12 @@ import builds
 import chapter_tests
 import crashes
 import game
-from conversion import convert_cpp
 from exercise import ROOT
 from locations import localized
 from look import folded, style, wrapped
 from program import (BUILD, END, LIMITS, OURS, SANITIZERS, SLOWLY, TOO_SLOW, CannotTell,
                      Verdict, as_told, known, make, perform, text_of)
+from source_files import check_cpp
 from system import backtrace_command
 
 
@@ -27,7 +27,7 @@ def verdict(exercise, file=None, sanitize=False):
         raise CannotTell(f"{known(file)} doesn't exist; create it with "
                          f"'./learn exercise start {exercise.label}'")
     if exercise.in_cpp:
-        convert_cpp(file.parent)
+        check_cpp(file.parent)
         return build(exercise, file, sanitize)
     if exercise.checker:
         builds.build_checker(exercise.checker)

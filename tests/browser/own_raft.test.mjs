@@ -456,10 +456,9 @@ inEditor('Open and Reset ask before they replace code', {}, async (page) => {
   assert.equal(await answering('dismiss', reset), '// mine');
   assert.equal(await answering('dismiss', openWindowsFile), '// mine');
   assert.equal(await answering('accept', openWindowsFile), '// é\n// b\n');
-  const openUtf16File = () => open(Buffer.from('\ufeff// ü', 'utf16le'));
-  assert.equal(await answering('accept', openUtf16File), '// ü');
-  assert.equal(await answering('accept', () => open(Buffer.from('// ë', 'latin1'))), '// ë');
-  await open(Buffer.from('PK\0\0'));
+  const openLatin1File = () => open(Buffer.from('// ë\nlet a;', 'latin1'));
+  assert.equal(await answering('accept', openLatin1File), '// \ufffd\nlet a;');
+  await open(Buffer.from('\ufeff// ü', 'utf16le'));
   await page.getByRole('alert').filter({ hasText: 'a.js is not UTF-8' }).waitFor();
   assert.equal(await answering('accept', reset), starter);
 });

@@ -437,24 +437,41 @@ class InTheTerminal(unittest.TestCase):
                            ("06-cluster/02-longest-silence", "silence.raft")):
             self.house.solve(name)
             text = (self.house.mine(name) / file).read_text(encoding="utf-8")
-            for mark, encoding, newline in (
-                    ("\ufeff", "utf-8", "\r\n"), ("\ufeff", "utf-16-le", "\r\n"),
-                    ("\ufeff", "utf-16-be", "\r"), ("", "utf-16-le", "\n"), ("", "cp1252", "\r\n")):
+            for mark, encoding, newline in (("\ufeff", "utf-8", "\r\n"), ("", "utf-8", "\r"),
+                                            ("", "cp1252", "\r\n")):
                 (self.house.mine(name) / file).write_text(f"{mark}# Zoë\n{text}", encoding=encoding,
                                                           newline=newline)
                 done = self.house.tutor("run", name)
                 self.assertEqual(done.returncode, 0, (name, encoding, done.stdout, done.stderr))
 
-    def test_a_source_that_python_cannot_read_is_converted_and_the_original_is_kept(self):
+    def test_a_python_comment_in_another_code_page_changes_neither_result_nor_file(self):
         self.house.tutor("start", "own-raft", "--language", "python")
         file = self.house.mine("own-raft") / "raft.py"
-        text = "# Zoë\n" + (ROOT / "tests/exercises/python/raft.py").read_text(encoding="utf-8")
-        for encoding, backup in (("cp1252", ".py.before-utf8"), ("utf-16", ".py.before-utf8-2")):
-            file.write_text(text, encoding=encoding)
+        raft = (ROOT / "tests/exercises/python/raft.py").read_bytes()
+        for comment in ("# Zoë\r\n".encode("cp1252"), "# coding: gbk\n# 选举\n".encode("gbk")):
+            file.write_bytes(comment + raft)
             done = self.house.tutor("run", "own-raft", "--level", "1")
             self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-            self.assertEqual(file.read_text(encoding="utf-8"), text)
-            self.assertEqual(file.with_suffix(backup).read_text(encoding=encoding), text)
+            self.assertEqual(file.read_bytes(), comment + raft)
+
+    def test_a_file_in_utf16_gets_one_message_and_is_kept(self):
+        for start, name in ((["2.3"], "02-election/03-split-vote/task.raft"),
+                            (["own-raft", "--language", "python"], "own-raft/raft.py")):
+            self.house.tutor("start", *start)
+            file = self.house.root / "my" / name
+            content = file.read_text(encoding="utf-8").encode("utf-16")
+            file.write_bytes(content)
+            done = self.house.tutor("run", start[0])
+            self.assertEqual((done.returncode, " ".join(done.stderr.split())),
+                             (2, f"exercise: my/{name} is not UTF-8 text. Save it as UTF-8."))
+            self.assertEqual(file.read_bytes(), content)
+
+    def test_a_line_of_the_progress_file_keeps_its_bytes(self):
+        self.house.tutor("start", "1.2")
+        note = "ask Zoë\n".encode("cp1252")
+        self.house.progress.write_bytes(self.house.progress.read_bytes() + note)
+        self.assertEqual(self.house.tutor("start", "2.3").returncode, 0)
+        self.assertIn(note, self.house.progress.read_bytes())
 
     def test_an_ascii_locale_does_not_crash_the_tutor(self):
         with mock.patch.dict(os.environ, LC_ALL="C", PYTHONCOERCECLOCALE="0", PYTHONUTF8="0"):
@@ -500,7 +517,7 @@ class InTheTerminal(unittest.TestCase):
         mine = self.house.mine("02-election/03-split-vote")
         mine.mkdir(parents=True)
         (mine / "task.raft").write_bytes(b"PK\3\4\0\0\xff\n")
-        self.assertIn("task.raft contains NUL bytes", self.house.tutor("run", "2.3").stderr)
+        self.assertIn("task.raft is not UTF-8 text", self.house.tutor("run", "2.3").stderr)
 
     def test_a_pipe_that_closes_early_is_no_mistake(self):
         for words in ("", "--help", "start 1.2"):

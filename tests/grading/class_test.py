@@ -105,7 +105,7 @@ def fill(room):
         "partial", text_passes)
     add(ODD_NAME, solutions(SHEET) | starters(SCENARIO), "partial",
         exercises("passed", SHEET) | exercises("failed", SCENARIO))
-    from_notepad = {path: text.decode().replace("\n", "\r\n").encode("utf-16")
+    from_notepad = {path: text.decode().replace("\n", "\r\n").encode("utf-8-sig")
                     for path, text in solutions(*TEXT).items()}
     add("Zoë 李", from_notepad, "partial", text_passes)
     add("browser", {"raft-exercises.json": json.dumps({"raft-exercises": 1, "exercises": {

@@ -56,6 +56,11 @@ class Starter(unittest.TestCase):
             "\ts.broadcast(RequestVote)", '\ts.broadcast(RequestVote); fmt.Println("debugging")'),
             encoding="utf-8")
         self.assertIn("debugging", level_1(0))
+        shutil.rmtree(file.with_name("build"))
+        legacy = "// Zoë\r\n".encode("cp1252") + SOLUTION.encode()
+        file.write_bytes(legacy)
+        level_1(0)
+        self.assertEqual(file.read_bytes(), legacy)
         file.write_text(UNDEFINED, encoding="utf-8")
         self.assertRegex(level_1(2), r"Compile error:\n\n\./raft.go:\d+:\d+: s.countVotes undef")
         house.tutor("reset", "own-raft")
@@ -69,7 +74,8 @@ class InAClass(unittest.TestCase):
     def test_one_struct_works_with_and_without_omitempty(self):
         room = self.room
         room.add("as shipped", inside("my/own-raft", {
-            "raft.go": WITHOUT_HANDLERS, "election.go": HANDLERS, "build/raft": bytes(2 << 20),
+            "raft.go": WITHOUT_HANDLERS, "build/raft": bytes(2 << 20),
+            "election.go": "// Zoë\r\n".encode("cp1252") + HANDLERS.encode(),
             "raft_test.go": 'package main\nimport "testing"\nfunc TestA(t *testing.T) {}\n'}))
         room.add("never omits", {"raft.go": UNDEFINED, "raft (1).go": NEVER_OMITS})
         room.add(".", {"always_1_7_raft-2.go": ALWAYS_OMITS})

@@ -211,7 +211,7 @@ class InTheTutor(unittest.TestCase):
         self.file.write_text(source, encoding="utf-8-sig", newline="\r\n")
         self.file.with_name("Debug.java").write_text(
             'class Debug {\n  static void print() { System.out.println("élection"); }\n}\n',
-            encoding="utf-16", newline="\r\n")
+            encoding="utf-8-sig", newline="\r\n")
         saved = self.file.read_bytes()
         with mock.patch.dict(os.environ, PATH=f"{self.parent}:{os.environ['PATH']}", LC_ALL="C"):
             self.assertIn("élection", self.level(1, code=0))

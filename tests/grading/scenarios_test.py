@@ -44,7 +44,7 @@ class Exam(unittest.TestCase):
 
 class Quick(Exam):
     def test_a_scenario_adds_columns_and_stays_private(self):
-        self.write("solo.raft", SECRET.replace("\n", "\r\n"), "utf-16")
+        self.write("solo.raft", SECRET.replace("\n", "\r\n"), "utf-8-sig")
         self.room.add("copy", {"raft.py": "# My own work\n" + RAFT.replace("    ", "\t")})
         self.room.add("echo", {"raft.py": for_each_line("assert 'SECRET' not in line, line")})
         for student in ("copy", "echo", "absent"):

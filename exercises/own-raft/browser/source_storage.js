@@ -39,23 +39,12 @@ export function exportSource(source) {
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
 
-/** Each decoder drops its byte order mark. @param {Uint8Array} bytes */
-function decodeSource(bytes) {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder('utf-16le').decode(bytes);
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder('utf-16be').decode(bytes);
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder('windows-1252').decode(bytes);
-  }
-}
-
 /** @param {File} file @returns {Promise<string>} */
 export async function readSource(file) {
   if (file.size > maxFileBytes) {
     throw new Error(`${file.name} is larger than 1 MB. Choose your raft.js.`);
   }
-  const source = decodeSource(new Uint8Array(await file.arrayBuffer()));
+  const source = await file.text();
   if (source.includes('\0')) {
     throw new Error(`${file.name} is not UTF-8 text. Save it as UTF-8, and open it again.`);
   }
