@@ -51,7 +51,8 @@ def in_utf8(folder: Path, suffix: str) -> Iterator[Path]:
     if all(map(is_utf8, sources.values())):
         yield folder
         return
-    (folder / "build").mkdir(exist_ok=True)  # so that what a build writes there outlives the copy
+    if suffix == ".go":
+        (folder / "build").mkdir(exist_ok=True)  # so that the executable outlives the copy
     with tempfile.TemporaryDirectory() as name:
         for file in folder.iterdir():
             if file in sources:

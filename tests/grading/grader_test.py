@@ -316,7 +316,7 @@ class Selecting(unittest.TestCase):
 
     def test_numbers_ranges_and_chapters(self):
         chosen = set(self.selected("--exercises", "1, 4.9–4.11", "--exercises", "13.3"))
-        self.assertEqual(chosen, {"1.1", "1.2", "1.3", "1.4", "4.9", "4.10", "4.11", "13.3"})
+        self.assertEqual(chosen, {"1.1", "1.2", "1.3", "1.4", "1.5", "4.9", "4.10", "4.11", "13.3"})
         self.assertEqual(options.select("--levels", ["all"], ["1", "2"]), {"1", "2"})
         for text in ("", "1.9", "2-1", "1-", "x"):
             self.assertRaises(options.UsageError, options.select, "--x", [text], [*EXERCISES])

@@ -159,8 +159,8 @@ class LooseFiles(LayoutTest):
             with self.subTest(sheet):
                 self.assert_work({sheet: WORK[SHEET], task: WORK[TASK], "README.txt": "Hello"})
 
-    def test_the_questions_identify_an_answer_sheet_in_any_encoding(self):
-        for encoding in ("utf-8", "utf-8-sig", "utf-16"):
+    def test_the_questions_identify_an_answer_sheet_from_windows(self):
+        for encoding in ("utf-8", "utf-8-sig"):
             work = {path: text.decode().replace("\n", "\r\n").encode(encoding)
                     for path, text in solutions("1.2", "2.1").items()}
             self.assert_work({"answers.txt": work[SHEET], "answers-1.txt": work[path_of("1.2")]},

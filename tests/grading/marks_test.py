@@ -7,7 +7,7 @@ import tomllib
 import unittest
 from pathlib import Path
 
-from classroom import EXERCISES, Classroom, path_of, result_of, solutions, starters
+from classroom import EXERCISES, Classroom, path_of, result_of, starters
 
 import options
 
