@@ -448,7 +448,7 @@ class InTheTerminal(unittest.TestCase):
         self.house.tutor("start", "own-raft", "--language", "python")
         file = self.house.mine("own-raft") / "raft.py"
         raft = (ROOT / "tests/exercises/python/raft.py").read_bytes()
-        for comment in ("# Zoë\r\n".encode("cp1252"), "# coding: gbk\n选 = 1\n".encode("gbk")):
+        for comment in ("# Zoë\r\n".encode("cp1252"), b"# coding: latin-1\nZo\xeb = 1\n"):
             file.write_bytes(comment + raft)
             done = self.house.tutor("run", "own-raft", "--level", "1")
             self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
