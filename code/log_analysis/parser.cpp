@@ -186,6 +186,7 @@ std::expected<Drawing, std::string> parse_drawing(std::string_view bytes) {
     return std::unexpected(fmt::format("the drawing is longer than {} KiB; give only the logs",
                                        max_drawing_bytes / 1024));
   }
+  if (bytes.contains('\0')) return std::unexpected("this is not UTF-8 text; save it as UTF-8");
   auto rows = find_rows(tokenize(bytes));
   if (!rows) return std::unexpected(rows.error());
   if (rows->empty()) {

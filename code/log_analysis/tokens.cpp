@@ -14,27 +14,6 @@ using Kind = Token::Kind;
 
 constexpr auto npos = std::string_view::npos;
 
-// Surrogates come out as invalid UTF-8, which with_plain_punctuation() replaces.
-std::string as_utf8(std::string_view bytes) {
-  if (bytes.size() < 2) return std::string(bytes);
-  const bool is_little = bytes.starts_with("\xff\xfe") || bytes[1] == '\0';
-  if (!is_little && !bytes.starts_with("\xfe\xff") && bytes[0] != '\0') return std::string(bytes);
-  std::string text;
-  const auto put = [&](unsigned byte) { text += static_cast<char>(byte); };
-  for (std::size_t i = 0; i + 1 < bytes.size(); i += 2) {
-    const unsigned high = static_cast<unsigned char>(bytes[is_little ? i + 1 : i]);
-    const unsigned unit = high << 8 | static_cast<unsigned char>(bytes[is_little ? i : i + 1]);
-    if (unit >= 0x800) {
-      put(0xe0 | unit >> 12);
-      put(0x80 | (unit >> 6 & 0x3f));
-    } else if (unit >= 0x80) {
-      put(0xc0 | unit >> 6);
-    }
-    put(unit < 0x80 ? unit : 0x80 | (unit & 0x3f));
-  }
-  return text;
-}
-
 // Word processors, terminals' box drawing and Chinese keyboards have other forms of these.
 constexpr auto look_alikes = std::to_array<std::pair<std::string_view, std::string_view>>({
     {"|", "│┃║｜"},
@@ -152,7 +131,7 @@ bool has_content(const std::vector<Token>& tokens) {
 }  // namespace
 
 std::vector<Line> tokenize(std::string_view bytes) {
-  const std::string plain = with_plain_punctuation(as_utf8(bytes));
+  const std::string plain = with_plain_punctuation(bytes);
   std::string_view text = plain;
   std::vector<Line> lines;
   bool follows_break = false;

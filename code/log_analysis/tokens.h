@@ -34,8 +34,7 @@ struct Line {
   bool follows_break = false;    ///< a line was omitted above it, other than a table's border
 };
 
-/// Omits comments, code fences, the borders of tables, and lines with nothing else. The text may be
-/// UTF-8 or UTF-16.
+/// Omits comments, code fences, the borders of tables, and lines with nothing else.
 std::vector<Line> tokenize(std::string_view bytes);
 
 }  // namespace raft::log_analysis

@@ -71,7 +71,7 @@ class Command(unittest.TestCase):
 
     def test_a_file_a_pipe_and_the_full_program_give_the_same(self):
         text = FIGURE_8.replace(" / ", "\r\n")
-        (self.folder / "exam 1.txt").write_text(text, encoding="utf-16")
+        (self.folder / "exam 1.txt").write_text(text, encoding="utf-8-sig")
         expected = self.logs(FIGURE_8).stdout
         self.assertIn("Possible by term 4.", expected)
         self.assertEqual(self.logs("exam 1.txt").stdout, expected)

@@ -33,8 +33,6 @@ TEST(DrawingParser, ReadsEveryFormOfOneDrawing) {
       "1 1 2\n1 1\n1 3\n",
       "\xef\xbb\xbfS1: 1 1 2\r\n\r\nS2: 1 1\r\nS3: 1 3\r\n",
       "S1 1 1 2\rS2 1 1\rS3 1 3",
-      as_utf16("S1: 1 1 2\r\nS2: 1 1\r\nS3: 1 3", true),
-      as_utf16("1 1 2\n1 1\n1 3", false),
       "S3 = [1, 3]\nS1 = [1, 1, 2]\nS2 = [1, 1]",
       "S1: 1 1 2, S2: 1 1, S3: 1 3",
       "S1 [1 1 2] S2 [1 1] S3 [1 3]",
@@ -74,6 +72,13 @@ TEST(DrawingParser, ReadsEveryFormOfOneDrawing) {
     EXPECT_EQ(read(form), "1 1 2 / 1 1 / 1 3") << form;
     if (!drawing) continue;
     EXPECT_THAT(drawing->names, ElementsAre("S1", "S2", "S3")) << form;
+  }
+}
+
+TEST(DrawingParser, AsksForUtf8InsteadOfUtf16) {
+  for (const bool little_endian : {false, true}) {
+    EXPECT_EQ(parse_drawing(as_utf16("1 1 2\n1 1\n1 3", little_endian)).error(),
+              "this is not UTF-8 text; save it as UTF-8");
   }
 }
 

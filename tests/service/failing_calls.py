@@ -80,7 +80,8 @@ class FailingCalls:
                 before = file_states(self.folder)
                 outcome = operation(self.environment(fault, number))
                 is_original = file_states(self.folder) == before
-                calls = [line.split(" ", 1) for line in self.record.read_text(encoding="utf-8").splitlines()]
+                lines = self.record.read_text(encoding="utf-8").splitlines()
+                calls = [line.split(" ", 1) for line in lines]
                 failed = [call for result, call in calls if result == "failed"]
                 if not failed:
                     self.test.assertTrue(outcome.acknowledged, outcome.errors)
