@@ -265,7 +265,7 @@ member_sim::Plan plan_for(std::uint64_t seed) {
 }
 
 ProgramAccess access_to(SimulatedReplicas& cluster) {
-  const auto write = [&cluster](Machine& at, const std::string& marker, auto acknowledged) {
+  const auto write = [&cluster](Machine& at, const std::string& marker, const auto& acknowledged) {
     cluster.submit(*cluster.find(at.id), {.bytes = marker + " k0=0"},
                    [acknowledged](const net::Result& result) {
                      if (result) acknowledged();
@@ -275,7 +275,7 @@ ProgramAccess access_to(SimulatedReplicas& cluster) {
 }
 
 ProgramAccess access_to(member_sim::SimulatedCluster& cluster) {
-  const auto write = [&cluster](Machine& at, const std::string& marker, auto acknowledged) {
+  const auto write = [&cluster](Machine& at, const std::string& marker, const auto& acknowledged) {
     cluster.input(*cluster.find(at.id), [marker, acknowledged](member::Member& member) {
       member.submit(member::WriteRequest{store::Put{.key = marker, .value = marker}}, {},
                     [acknowledged](const member::Response& response) {
