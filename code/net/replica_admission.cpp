@@ -1,5 +1,7 @@
 #include "net/replica_admission.h"
 
+#include <filesystem>
+#include <system_error>
 #include <utility>
 
 #include "core/checksum.h"
@@ -112,10 +114,14 @@ void ReplicaAdmission::dial_failed(ReplicaId peer, const Failure& failure) {
 void ReplicaAdmission::note_replaced(ReplicaId witness) {
   if (stop_reason_) return;
   const std::string peer = "replica " + std::to_string(witness);
-  stop_reason_ = peer + " has met this replica with another directory than '" + directory_ +
-                 "'. Start it with that directory, which has its votes and log. If that is lost, "
-                 "remove this member and add a new one under a new ID. If the directory is the "
-                 "right one, stop and replace " +
+  // A relative path would hide the usual cause, a start from another working directory.
+  std::error_code error;
+  const std::string path = std::filesystem::absolute(directory_, error);
+  stop_reason_ = peer + " has met this replica with another directory than " +
+                 (error ? directory_ : path) +
+                 ". Start it with the one that has its votes and log. If that is lost, remove this "
+                 "member and add a new one under a new ID. If this directory is the right one, "
+                 "stop and replace " +
                  peer;
 }
 

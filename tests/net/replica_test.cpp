@@ -222,8 +222,8 @@ TEST_F(Replicas, stop_if_a_peer_has_met_them_with_another_directory) {
     ASSERT_FALSE(result);
     EXPECT_TRUE(result.error().permanent);
     EXPECT_THAT(replicas[2]->status().stopped.value_or(""),
-                HasSubstr("replica 3 has met this replica with another directory than '" +
-                          wrong.directory + "'. Start it with that directory"));
+                HasSubstr("replica 3 has met this replica with another directory than " +
+                          wrong.directory + ". Start it with the one that has its votes"));
   }
   EXPECT_EQ(start(options(2, 3)).read(""), "acknowledged");
 }
