@@ -458,7 +458,7 @@ inEditor('Open and Reset ask before they replace code', {}, async (page) => {
   assert.equal(await answering('accept', openWindowsFile), '// é\n// b\n');
   const openLatin1File = () => open(Buffer.from('// ë\nlet a;', 'latin1'));
   assert.equal(await answering('accept', openLatin1File), '// \ufffd\nlet a;');
-  await open(Buffer.from('\ufeff// ü', 'utf16le'));
+  await open(Buffer.from('// ü', 'utf16le')); // with a byte order mark, Chromium would decode it
   await page.getByRole('alert').filter({ hasText: 'a.js is not UTF-8' }).waitFor();
   assert.equal(await answering('accept', reset), starter);
 });
