@@ -5,13 +5,13 @@
 //
 // The environment variable ELECTION_TIMEOUT replaces the default election timeout, in seconds.
 
+#include "raft/net/replica.h"
+
 #include <chrono>
 #include <cstdlib>
 #include <iostream>
 #include <string>
 #include <string_view>
-
-#include "raft/net/replica.h"
 
 namespace {
 
