@@ -6,8 +6,8 @@ project(raft-book VERSION 0.8 LANGUAGES CXX DESCRIPTION "A book that runs: Raft,
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
-include(code/cmake/glob.cmake)
-include(code/cmake/target_options.cmake)
+include(code/tools/cmake/glob.cmake)
+include(code/tools/cmake/target_options.cmake)
 
 if(NOT PROJECT_IS_TOP_LEVEL)
   find_package(fmt QUIET)
@@ -17,24 +17,24 @@ if(NOT PROJECT_IS_TOP_LEVEL)
 endif()
 
 # ---- the toolchain and the packages
-include(code/cmake/defaults.cmake)
-include(code/cmake/optional_packages.cmake)
-include(code/cmake/compiler_options.cmake)
-include(code/cmake/unity_build.cmake)
-include(code/cmake/conda.cmake)
+include(code/tools/cmake/defaults.cmake)
+include(code/tools/cmake/optional_packages.cmake)
+include(code/tools/cmake/compiler_options.cmake)
+include(code/tools/cmake/unity_build.cmake)
+include(code/tools/cmake/conda.cmake)
 if(RAFT_NET_ONLY)
   add_subdirectory(code)
   return()
 endif()
-include(code/cmake/compiler_launchers.cmake)
-include(code/cmake/python.cmake)
+include(code/tools/cmake/compiler_launchers.cmake)
+include(code/tools/cmake/python.cmake)
 find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(CLI11 REQUIRED)
-include(code/cmake/testing.cmake)
+include(code/tools/cmake/testing.cmake)
 
 # ---- what is built
-add_subdirectory(code) # the libraries and programs, in the layers of code/cmake/layers.cmake
+add_subdirectory(code) # the seven wings
 if(RAFT_HAS_TESTS)
   add_subdirectory(tests)
 endif()
@@ -43,6 +43,6 @@ add_subdirectory(docs) # the book
 
 # ---- these read all targets, so they come last
 if(RAFT_HAS_TESTS)
-  add_subdirectory(tests/runner) # the test areas
+  add_subdirectory(tests/repository/runner) # the test areas
 endif()
-include(code/cmake/clangd.cmake)
+include(code/tools/cmake/clangd.cmake)

@@ -18,10 +18,10 @@ RUN apt-get update \
       ca-certificates git less nano openssh-client procps sudo \
     && rm -rf /var/lib/apt/lists/*
 
-# code/learn/ has the package lists, and tests/runner/ says which of them the tests need.
+# code/tools/learn/ has the package lists, and tests/repository/runner/ says which of them the tests need.
 COPY learn /setup/
-COPY code/learn/ /setup/code/learn/
-COPY tests/runner/ /setup/tests/runner/
+COPY code/tools/learn/ /setup/code/tools/learn/
+COPY tests/repository/runner/ /setup/tests/repository/runner/
 RUN bash /setup/learn setup \
     && mv /setup/build/tools/etcd /usr/local/bin/ \
     && apt-get clean \

@@ -7,7 +7,7 @@ if(NOT SPHINX OR NOT DOXYGEN)
 endif()
 
 set(BOOK ${CMAKE_BINARY_DIR}/book)
-raft_glob(HEADERS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/code/*/*.h)
+raft_glob(HEADERS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/code/*/*/*.h)
 add_custom_command(
   OUTPUT ${BOOK}/doxygen/xml/index.xml
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${BOOK}/doxygen
@@ -71,7 +71,7 @@ endfunction()
 
 function(check_links target html)
   add_custom_command(TARGET ${target} POST_BUILD
-    COMMAND ${PYTHON} tests/house/links.py ${html}
+    COMMAND ${PYTHON} tests/book/links.py ${html}
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
     VERBATIM)
 endfunction()

@@ -25,11 +25,15 @@ target_link_libraries(exercise-trials PUBLIC raft-tools raft-store)
 optimise(-O2 exercise-trials) # or it calls the unoptimised copies in the reader's file
 compile_alone(tutor/guard_trials.cpp tutor/lock_trials.cpp tutor/saving_trials.cpp tutor/watch_trials.cpp)
 
+# Readers' saved solutions include headers without their wing, as in "core/random.h".
+set(saved_includes ${PROJECT_SOURCE_DIR}/code/raft ${PROJECT_SOURCE_DIR}/code/raftd
+  ${PROJECT_SOURCE_DIR}/code/sim)
+
 add_library(exercise-frame OBJECT EXCLUDE_FROM_ALL tutor/frame.cpp)
 target_precompile_headers(exercise-frame PRIVATE tutor/frame.h)
 target_compile_options(exercise-frame PUBLIC -O0 -Wno-unused-parameter ${watchful}
   PRIVATE ${needs_its_returns})
-target_include_directories(exercise-frame PUBLIC tutor ${PROJECT_SOURCE_DIR}/code)
+target_include_directories(exercise-frame PUBLIC tutor ${PROJECT_SOURCE_DIR}/code ${saved_includes})
 target_compile_definitions(exercise-frame PUBLIC RAFT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 target_link_libraries(exercise-frame PUBLIC fmt::fmt $<TARGET_NAME_IF_EXISTS:GTest::gtest>)
 # GNU's other linker takes half the time, where there is one.
@@ -98,7 +102,7 @@ function(exercise_libraries result folder)
   if(calls_trials)
     set(${result} exercise-frame exercise-trials PARENT_SCOPE)
   elseif(main_path_step STREQUAL "")
-    set(${result} exercise-frame raft-core PARENT_SCOPE)
+    set(${result} exercise-frame raft-oral-messages raft-core PARENT_SCOPE)
   else()
     set(${result} exercise-frame PARENT_SCOPE)
   endif()
@@ -218,6 +222,7 @@ target_link_libraries(own-raft-levels PUBLIC raft-cli raft-tools)
 # levels, the linker could pull it into a test for a template instance that both use.
 add_library(own-raft-battery STATIC EXCLUDE_FROM_ALL own-raft/battery/compiled_program.cpp)
 target_link_libraries(own-raft-battery PUBLIC own-raft-levels)
+target_include_directories(own-raft-battery INTERFACE ${saved_includes})
 # `raft own-raft` grades a program in any language through a pipe.
 raft_glob(pipe CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/own-raft/pipe/*.cpp)
 add_library(own-raft-pipe STATIC EXCLUDE_FROM_ALL ${pipe})
@@ -247,7 +252,7 @@ is_sanitized(own-raft-sanitized)
 # Two readers, for the tests of the tutor: one who has not begun, and one who has written the book's.
 own_raft_target(own-raft-starter ${CMAKE_CURRENT_SOURCE_DIR}/own-raft/starter)
 own_raft_target(own-raft-book ${PROJECT_SOURCE_DIR}/tests/exercises/book)
-# An unfinished submission, on which tests/grading compares the tutor with the grader.
+# An unfinished submission, on which tests/exercises/grading compares the tutor with the grader.
 file(CONFIGURE OUTPUT elections/own_raft.h CONTENT [[
 #include "@PROJECT_SOURCE_DIR@/tests/exercises/election_only.h"
 using OwnRaft = raft::ElectionOnly;

@@ -13,7 +13,7 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/ci.yml
-    with: # all of tests/runner/tiers.toml
+    with: # all of tests/repository/runner/tiers.toml
       groups: >-
         [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23]
 
@@ -37,7 +37,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           init-shell: none
-      - run: tests/portability/no_root.sh
+      - run: tests/tools/portability/no_root.sh
 
   archives:
     runs-on: ubuntu-24.04
@@ -61,8 +61,8 @@ jobs:
           init-shell: none
       - run: ./learn package archives
       - run: ./learn nodes # builds the native raft, for comparing traces
-      - run: tests/portability/archive.sh
-      - run: tests/portability/libcxx.sh
+      - run: tests/tools/portability/archive.sh
+      - run: tests/tools/portability/libcxx.sh
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: release-archives # release.yml publishes them

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <variant>
 
-#include "cli/console/scene.h"
+#include "tools/cli/console/scene.h"
 
 namespace raft {
 namespace chapter_1 {

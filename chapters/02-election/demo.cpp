@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <string>
 
-#include "cli/console/scene.h"
+#include "tools/cli/console/scene.h"
 
 namespace raft {
 namespace chapter_2 {

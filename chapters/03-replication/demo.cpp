@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "cli/console/scene.h"
+#include "tools/cli/console/scene.h"
 
 namespace raft {
 namespace chapter_3 {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/console/scene.h"
+#include "tools/cli/console/scene.h"
 
 namespace raft {
 namespace chapter_4 {

@@ -6,9 +6,9 @@
 #include <string>
 #include <variant>
 
-#include "cli/console/narrated_run.h"
-#include "cli/console/scene.h"
-#include "rendering/words.h"
+#include "analysis/rendering/words.h"
+#include "tools/cli/console/narrated_run.h"
+#include "tools/cli/console/scene.h"
 
 namespace raft {
 namespace chapter_5 {

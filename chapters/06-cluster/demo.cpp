@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "cli/console/narrated_run.h"
-#include "cli/console/scene.h"
-#include "linearizability/linearizability.h"
+#include "analysis/linearizability/linearizability.h"
+#include "tools/cli/console/narrated_run.h"
+#include "tools/cli/console/scene.h"
 
 namespace raft {
 namespace chapter_6 {

@@ -13,11 +13,11 @@
 #include <utility>
 #include <vector>
 
-#include "cli/console/scene.h"
-#include "core/random.h"
-#include "plain_host/database.h"
-#include "storage/simulated_disk.h"
-#include "text/lines.h"
+#include "analysis/text/lines.h"
+#include "raft/core/random.h"
+#include "raft/storage/simulated_disk.h"
+#include "sim/plain_host/database.h"
+#include "tools/cli/console/scene.h"
 
 namespace raft {
 namespace chapter_7 {

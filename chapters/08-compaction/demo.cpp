@@ -9,9 +9,9 @@
 #include <cstdint>
 #include <string>
 
-#include "cli/console/scene.h"
-#include "plain_host/database.h"
-#include "rendering/words.h"
+#include "analysis/rendering/words.h"
+#include "sim/plain_host/database.h"
+#include "tools/cli/console/scene.h"
 
 namespace raft {
 namespace chapter_8 {

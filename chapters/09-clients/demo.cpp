@@ -10,9 +10,9 @@
 #include <string>
 #include <variant>
 
-#include "cli/console/narrated_run.h"
-#include "cli/console/scene.h"
-#include "plain_host/database.h"
+#include "sim/plain_host/database.h"
+#include "tools/cli/console/narrated_run.h"
+#include "tools/cli/console/scene.h"
 
 namespace raft {
 namespace chapter_9 {

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "cli/console/scene.h"
+#include "tools/cli/console/scene.h"
 
 namespace raft {
 namespace chapter_10 {

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <utility>
 
-#include "cli/console/scene.h"
-#include "core/random.h"
+#include "raft/core/random.h"
+#include "tools/cli/console/scene.h"
 #include "transcript.h"
 
 namespace raft {

@@ -14,8 +14,8 @@
 #include <utility>
 #include <vector>
 
-#include "plain_host/switchable/store.h"
-#include "plain_host/trace_recorder.h"
+#include "sim/plain_host/switchable/store.h"
+#include "sim/plain_host/trace_recorder.h"
 
 namespace raft::chapter_11 {
 

@@ -7,8 +7,8 @@
 #include <cstddef>
 #include <string>
 
-#include "cli/console/demo_tables.h"
 #include "local_cluster.h"
+#include "tools/cli/console/demo_tables.h"
 
 namespace raft::chapter_11 {
 

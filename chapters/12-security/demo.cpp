@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "../11-store/transcript.h"
-#include "cli/console/scene.h"
-#include "plain_host/switchable/security.h"
-#include "text/readable.h"
+#include "analysis/text/readable.h"
+#include "sim/plain_host/switchable/security.h"
+#include "tools/cli/console/scene.h"
 
 namespace raft {
 namespace chapter_12 {

@@ -9,8 +9,8 @@
 #include <variant>
 #include <vector>
 
-#include "plain_host/switchable/performance/raft.h"
-#include "plain_host/trace_recorder.h"
+#include "sim/plain_host/switchable/performance/raft.h"
+#include "sim/plain_host/trace_recorder.h"
 
 namespace raft::chapter_13 {
 

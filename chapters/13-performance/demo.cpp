@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/console/scene.h"
 #include "counting_pair.h"
+#include "tools/cli/console/scene.h"
 
 namespace raft {
 namespace chapter_13 {

@@ -13,8 +13,8 @@
 #include <utility>
 #include <vector>
 
-#include "cli/console/scene.h"
-#include "plain_host/switchable/testing.h"
+#include "sim/plain_host/switchable/testing.h"
+#include "tools/cli/console/scene.h"
 
 namespace raft {
 namespace chapter_14 {

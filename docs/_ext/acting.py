@@ -1,5 +1,5 @@
 """Which lines of a listing stand behind which events of a run, so that a figure can light them
-(code/figure/acting.js). The pieces are those that the playground shows: acting.json names them."""
+(code/web/figure/acting.js). The pieces are those that the playground shows: acting.json names them."""
 
 import json
 import subprocess
@@ -9,7 +9,7 @@ from html import escape
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-TABLE = ROOT / "code/playground/acting.json"
+TABLE = ROOT / "code/web/playground/acting.json"
 sys.path.append(str(TABLE.parent))
 
 from assemble import pieces_of_source  # noqa: E402

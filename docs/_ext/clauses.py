@@ -7,7 +7,7 @@ docs/clauses.toml lists them. In a chapter,
     ```
 
 states a clause in a box, and `` {ref}`clause-vote-once` `` refers to it; on the page of the map,
-`{clauses}` makes the table, in which code, runs and exercises are links. tests/house/clauses.py
+`{clauses}` makes the table, in which code, runs and exercises are links. tests/book/clauses.py
 checks that what a clause names exists, and that every clause is stated in a chapter.
 """
 

@@ -10,7 +10,7 @@ its end stands
     ```
 
 which says how to run it, and folds the hints and the solution. In a browser it is also a desk at
-which the exercise is done (code/tutor), unless that needs a compiler. `{exercises}` lists all of
+which the exercise is done (code/sim/tutor), unless that needs a compiler. `{exercises}` lists all of
 them, `{exercises} main` the main path, and `{exercises} 3` the other exercises of chapter 3.
 `{own-raft-levels}` shows the levels of the battery for a reader's own Raft, their hints folded:
 those of Part I, or with a number behind it those that this chapter teaches.
@@ -166,7 +166,7 @@ def homes(exercise):
     return " Your file uses " + "; ".join(told) + "." if told else ""
 
 
-# ---- the desk (code/tutor/desk.js)
+# ---- the desk (code/web/exercise/desk.js)
 
 def desk(exercise, up, program):
     """Where the reader answers or writes, and is judged as in the terminal."""
@@ -250,7 +250,7 @@ def can_keep(app):
 
 def on_finished(app, problem):
     if not problem and can_keep(app):
-        figures.bundle(Path(app.outdir) / "_static/exercises", ROOT / "code/tutor",
+        figures.bundle(Path(app.outdir) / "_static/exercises", ROOT / "code/sim/tutor",
                        ("page.js", "page.css"))
 
 

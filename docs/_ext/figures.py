@@ -1,5 +1,5 @@
 """What plays a figure in a page of the book: beside the pages lies a folder with the scripts that
-all figures share (code/figure, joined by esbuild), and for each recorded run
+all figures share (code/web/figure, joined by esbuild), and for each recorded run
 
     NAME.js     the run itself, packed: a script, for a page from a file may not fetch
     NAME.svg    its diagram, for paper and for readers without JavaScript
@@ -25,7 +25,7 @@ from docutils import nodes
 from acting import ROOT, parts_in
 
 FOLDER = "_static/figures"
-CODE = Path(__file__).resolve().parents[2] / "code/figure"
+CODE = Path(__file__).resolve().parents[2] / "code/web/figure"
 FONTS = Path(__file__).resolve().parents[1] / "_static/fonts"
 SCRIPTS = ("page.js", "figure.js", "figure.css")
 TOLD = re.compile(r'<pre id="told">(.*?)</pre>', re.DOTALL)
@@ -48,7 +48,7 @@ def run_in(page):
     """The trace in a page that `raft run X --trace x.html` has written, and its sentences."""
     told, trace = TOLD.search(page), TRACE.search(page)
     if not told or not trace:
-        raise NoPlayer("code/player/player.html has changed; docs/_ext/figures.py reads it")
+        raise NoPlayer("code/web/player/player.html has changed; docs/_ext/figures.py reads it")
     return {"told": unescape(told[1]), "trace": CLOCK.sub("", trace[1])}
 
 
@@ -71,7 +71,7 @@ def script_of(name, run):
 # ---- what a page says of a figure
 
 def markup(name, picture, up, *, playground=False, still=None, label="", **options):
-    """The element that code/figure fills, and the diagram for those who cannot see it. With
+    """The element that code/web/figure fills, and the diagram for those who cannot see it. With
     `still`, an inline SVG, the page shows that picture until the reader opens the player."""
     data = {"run": name, **options}
     if playground:
@@ -92,14 +92,14 @@ def markup(name, picture, up, *, playground=False, still=None, label="", **optio
 
 
 def switch(is_playground: bool, label: str = "") -> str:
-    """The button that opens the player. code/figure/still.js enables it."""
+    """The button that opens the player. code/web/figure/still.js enables it."""
     label = label or ("Open the playground" if is_playground else "Step through this run")
     return (f'<div class="figure-switch"><button type="button" data-label="{label}" disabled>'
             f"{label}</button></div>")
 
 
 def size_of(picture):
-    """More servers than have room for their logs beside them (code/drawing/spots.js)."""
+    """More servers than have room for their logs beside them (code/web/drawing/spots.js)."""
     servers = picture.count('class="raft-head"')
     return " is-large is-huge" if servers > 5 else " is-large" if servers > 4 else ""
 

@@ -1,7 +1,7 @@
 """Puts each frame of a guided run (docs/figures.md) into its step.
 
 That is the whole figure on paper, in the e-book and without scripts. On the web,
-code/figure/guide.js copies the current step's frame to a viewer, which stays in view.
+code/web/figure/guide.js copies the current step's frame to a viewer, which stays in view.
 """
 
 from __future__ import annotations

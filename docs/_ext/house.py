@@ -19,7 +19,7 @@ from docutils import nodes
 from sphinx.util.docutils import SphinxDirective
 
 ROOT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "tests/house"))
+sys.path.insert(0, str(ROOT / "tests/repository"))
 
 import include_graph  # noqa: E402
 

@@ -1,6 +1,6 @@
 """The listing directive: shows a piece of a real source file, and says where it stands.
 
-    ```{listing} /code/election/election.h vote
+    ```{listing} /code/raft/election/election.h vote
     A follower decides about its vote.
     ```
 
@@ -13,7 +13,7 @@ the reference back to the listing that shows it.
 Of a long piece the author says what matters, and the rest is folded in a page (folds.py). A note is
 a line's text with what there is to say about it; the line is marked, and the note appears below:
 
-    ```{listing} /code/election/election_timer.h ElectionTimer
+    ```{listing} /code/raft/election/election_timer.h ElectionTimer
     :shown: bool tick() / void restart()
 
     A new timeout is drawn each time the timer starts again.

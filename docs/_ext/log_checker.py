@@ -1,4 +1,4 @@
-"""The log-checker directive: the form of docs/logs.md, whose source is code/log_analysis/page.
+"""The log-checker directive: the form of docs/logs.md, whose source is code/web/logs.
 
 Where it cannot run, a sentence takes its place.
 """

@@ -42,7 +42,7 @@ def event_at(named, page, thing=None):
 
 
 def selected(named, page, number):
-    """What an address (code/drawing/moment.js) calls this thing, which is there after so many
+    """What an address (code/web/drawing/moment.js) calls this thing, which is there after so many
     events."""
     events = parsed(page)[0][:number]
     form = re.fullmatch(r"(S\d+)(?:->(S\d+)| #(\d+))?", named)

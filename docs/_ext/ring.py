@@ -1,6 +1,6 @@
 """The ring of servers at one moment of a recorded run, as a picture for where no script draws it:
 until a page's script is there, in a browser without one, in an e-book, and where somebody has put
-a link to the book. On the pages `code/drawing/ring.js` draws the same.
+a link to the book. On the pages `code/web/drawing/ring.js` draws the same.
 
     drawn(servers)      # SVG, of servers as replay.py has them
     painted(servers)    # PNG, by Graphviz

@@ -8,7 +8,7 @@ In angle brackets stands the figure, which is the file's name without its ending
 the page does not show is an error, and so is whatever its run does not have.
 
 Show code guesses which line decided the step. To choose another, end with " @ " and a part of it.
-tests/browser/figure_links.test.mjs checks that this line ran.
+tests/web/browser/figure_links.test.mjs checks that this line ran.
 """
 
 import re

@@ -14,7 +14,7 @@ that fails is an error.
     :view: diagram    the whole diagram and no ring, where the diagram teaches more
     :view: logs       the logs as aligned rows below the ring, where they are the subject
     :at: 62ms         the moment at which the player opens (moments.py); for a note, that is after
-                      the events that it announces (code/figure/opening.js)
+                      the events that it announces (code/web/figure/opening.js)
 """
 
 import re

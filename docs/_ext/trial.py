@@ -42,7 +42,7 @@ from scenario import html
 ALWAYS = {"without", "with", "try without", "try with"}
 FOR_A_LINK = ["Switch off one rule of Raft,", "and watch the cluster lose",
               "a confirmed booking."]
-# The same legend as the playground's (code/playground/legend.js).
+# The same legend as the playground's (code/web/playground/legend.js).
 LEGEND = ('<p class="log-legend"><span><b>1:command</b> entry from term 1</span> '
           "<span><b>1:no-op</b> empty entry</span> "
           '<span><b class="is-committed">filled</b> committed</span></p>')
@@ -98,7 +98,7 @@ class Trial(SphinxDirective):
         return lost
 
     def live(self, data, lost):
-        """What the playground's script (code/playground/trial.js) finds and moves."""
+        """What the playground's script (code/web/playground/trial.js) finds and moves."""
         file, line = self.options["line"].split(" ", 1)
         self.env.note_dependency(file)
         if line not in (Path(self.env.srcdir) / file).read_text(encoding="utf-8"):

@@ -23,7 +23,7 @@ def buggy_files(exercise: Exercise) -> dict[str, str]:
             files[fix.stem] = unpatched(files[fix.stem], fix.read_text(encoding="utf-8"))
         except ValueError as problem:
             raise BadExercise(f"{fix}: {problem}") from problem
-    # tests/chapters/run looks for this line. It is in raft.h wherever the bug is.
+    # code/tools/verify/run looks for this line. It is in raft.h wherever the bug is.
     notice = f"// The bug of the exercise {exercise.name} is in one of this folder's headers.\n"
     return files | {"raft.h": notice + files["raft.h"]}
 

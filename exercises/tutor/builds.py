@@ -1,4 +1,4 @@
-"""Builds what a check needs when the student first reaches it. code/learn/programs.sh decides what
+"""Builds what a check needs when the student first reaches it. code/tools/learn/programs.sh decides what
 that is, and shows the progress. Without ./learn, as in an installed tutor, `raft` checks all."""
 
 import functools
@@ -9,7 +9,7 @@ from pathlib import Path
 from look import show_progress
 from program import BUILD, RAFT, CannotTell, make
 
-NEEDS_FULL_PROGRAM = 75  # the exit code of code/cli/small_programs/needs_full_program.h
+NEEDS_FULL_PROGRAM = 75  # the exit code of code/tools/cli/small_programs/needs_full_program.h
 LEARN = "" if "RAFT_PROGRAM" in os.environ else os.environ.get("RAFT_LEARN", "")
 
 

@@ -1,5 +1,5 @@
 """What was done in the book's pages, and here: one file carries it from there to here and back.
-code/tutor/progress.js reads and writes it as well."""
+code/web/exercise/progress.js reads and writes it as well."""
 
 import json
 from pathlib import Path

@@ -13,7 +13,7 @@ from locations import ROOT
 from look import wrapped
 from program import CannotTell, Done, Verdict, perform
 
-SCRIPT = ROOT / "tests/chapters/run"
+SCRIPT = ROOT / "code/tools/verify/run"
 WALL_SECONDS = 900  # the script limits each test itself
 TITLE = "The program passes the chapter's tests"
 

@@ -1,5 +1,5 @@
 // Records the stack of a crashing exercise, from which crashes.py finds the reader's line.
-// raft-mine links it too, for code/learn/mine_reports.sh.
+// raft-mine links it too, for code/tools/learn/mine_reports.sh.
 //
 // If EXERCISE_STACK_FILE names a file, the first fatal signal writes one hexadecimal address per
 // frame to it, innermost first. Addresses are relative to the executable, as addr2line expects.

@@ -34,7 +34,7 @@ MESSAGES = (
     (r"throwing an instance of '(.+)'\n +what\(\): +(.+)", r"uncaught exception \1: \2"),
     (r"throwing an instance of '(.+)'", r"uncaught exception \1"),
     (r"SUMMARY: AddressSanitizer: (?!SEGV)(\S+)", r"AddressSanitizer found \1"),
-    (r": this is a bug: (expected .+)\s*\Z", r"the book's code \1"),  # code/core/ensure.h
+    (r": this is a bug: (expected .+)\s*\Z", r"the book's code \1"),  # code/raft/core/ensure.h
 )
 ASSERTION = re.compile(r"Assertion [`'](.+)' failed\.\s*\Z")
 

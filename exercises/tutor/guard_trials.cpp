@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
-#include "bugs/security.h"
-#include "core/random.h"
-#include "security/guarded_store.h"
-#include "store/encoding.h"
+#include "raft/core/random.h"
+#include "raftd/security/guarded_store.h"
+#include "raftd/store/encoding.h"
+#include "sim/bugs/security.h"
 
 using namespace raft::store;
 using namespace raft::security;

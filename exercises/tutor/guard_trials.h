@@ -5,8 +5,8 @@
 
 #include <string>
 
-#include "security/key_set.h"
-#include "store/requests.h"
+#include "raftd/security/key_set.h"
+#include "raftd/store/requests.h"
 
 /// A user's permissions. In the tests, `counter` may read and write keys with the prefix `coats/`,
 /// and may write but not read keys with the prefix `lost/`.
@@ -39,5 +39,5 @@ std::string trouble_with_drawn_transactions(Check check);
 /// What the guard of chapter 12 says if the counter asks for this: "" if it refuses it.
 std::string passed_by_the_guard(const raft::store::Txn& txn);
 /// Here the trouble is that the counter does not get at `safe/code`, with the hasty guard
-/// (code/bugs/security.h).
+/// (code/sim/bugs/security.h).
 std::string code_kept_by_the_hasty_guard(const raft::store::Txn& txn);

@@ -10,7 +10,7 @@ import shlex
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-INSTALLED = "RAFT_INSTALLED" in os.environ    # set by code/cli/processes/tutor_process.cpp
+INSTALLED = "RAFT_INSTALLED" in os.environ    # set by code/tools/cli/processes/tutor_process.cpp
 PROGRAM_NAME = os.environ.get("RAFT_PROGRAM_NAME") or "raft"    # as the reader typed it
 HOME = Path(os.path.expanduser("~"))
 MY = (Path(os.path.abspath(os.path.expanduser(

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <variant>
 
-#include "core/random.h"
-#include "store/store.h"
+#include "raft/core/random.h"
+#include "raftd/store/store.h"
 
 using namespace raft::store;
 

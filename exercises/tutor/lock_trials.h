@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <string>
 
-#include "store/requests.h"
-#include "store/responses.h"
+#include "raftd/store/requests.h"
+#include "raftd/store/responses.h"
 
 /// What a reader decides about the lock.
 struct LockRules {

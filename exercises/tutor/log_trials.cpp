@@ -6,8 +6,8 @@
 #include <sstream>
 #include <utility>
 
-#include "core/random.h"
-#include "storage/simulated_disk.h"
+#include "raft/core/random.h"
+#include "raft/storage/simulated_disk.h"
 
 using raft::Random;
 using raft::storage::BatchPlace;

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "log_end.h"
-#include "storage/batch.h"
+#include "raft/storage/batch.h"
 
 /// What becomes of the end of a log with these sectors behind its last whole batch.
 using EndOfLog = Finding (*)(std::span<const Sector> sectors);

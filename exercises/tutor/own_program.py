@@ -14,7 +14,7 @@ from own_command import current_directory
 from program import known
 
 OPTION = "--mine"
-CHAPTER_OF = ROOT / "code/cli/chapter_of.sh"
+CHAPTER_OF = ROOT / "code/tools/cli/chapter_of.sh"
 FUZZER = "testing"
 
 

@@ -4,8 +4,8 @@
 #include <type_traits>
 #include <utility>
 
-#include "availability/available_node.h"
-#include "simulation/host.h"
+#include "raft/availability/available_node.h"
+#include "sim/simulation/host.h"
 #include "trials.h"
 
 namespace raft {

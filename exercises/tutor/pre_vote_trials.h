@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "core/server_set.h"
+#include "raft/core/server_set.h"
 
 /// When a server stands for election. Who would vote for it is empty while it does not ask.
 struct AsksFirst {

@@ -207,7 +207,7 @@ def as_told(said):
 
 
 def questions_of(sheet, program=RAFT):
-    """What an answer sheet asks and what it offers (code/tutor/judge.h)."""
+    """What an answer sheet asks and what it offers (code/sim/tutor/judge.h)."""
     return json.loads(subprocess.run([program, "exercise", "--questions", sheet], check=True,
                                      capture_output=True, encoding="utf-8").stdout)
 

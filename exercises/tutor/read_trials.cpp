@@ -2,8 +2,8 @@
 
 #include <type_traits>
 
-#include "clients/reading_node.h"
-#include "simulation/host.h"
+#include "raft/clients/reading_node.h"
+#include "sim/simulation/host.h"
 #include "trials.h"
 
 namespace raft {

@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <string>
 
-#include "core/log.h"
-#include "core/server_set.h"
-#include "core/vocabulary.h"
+#include "raft/core/log.h"
+#include "raft/core/server_set.h"
+#include "raft/core/vocabulary.h"
 
 /// The state of a leader that has reads waiting. Reads are numbered in order of arrival.
 struct Leading {

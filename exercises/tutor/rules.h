@@ -8,11 +8,11 @@
 #include <span>
 #include <vector>
 
-#include "core/log.h"
-#include "core/server_set.h"
-#include "core/vocabulary.h"
-#include "membership/configuration.h"
-#include "node/effects.h"
+#include "raft/core/log.h"
+#include "raft/core/server_set.h"
+#include "raft/core/vocabulary.h"
+#include "raft/membership/configuration.h"
+#include "raft/node/effects.h"
 
 /// What becomes of a message: it is handled, refused with the server's own term, or ignored.
 enum class Handling : std::uint8_t { handle, refuse, ignore };

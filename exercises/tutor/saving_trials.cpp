@@ -6,8 +6,8 @@
 #include <optional>
 #include <utility>
 
-#include "core/random.h"
-#include "storage/simulated_disk.h"
+#include "raft/core/random.h"
+#include "raft/storage/simulated_disk.h"
 
 using namespace raft::storage;
 

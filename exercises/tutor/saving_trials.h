@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "storage/disk.h"
+#include "raft/storage/disk.h"
 
 /// What is to be done on the disk, in this order, so that "promises" says `bytes`.
 using Saving = std::vector<raft::storage::DiskWork> (*)(const std::string& bytes);

@@ -9,8 +9,8 @@ from locations import INSTALLED, MY, ROOT
 CODE = ROOT / "code"
 # For clangd and its like, which look for this file above the one that is open.
 FLAGS = ("-xc++-header", "-std=c++2b", "-Wall", "-Wextra", "-D_GLIBCXX_ASSERTIONS", "-I../code",
-         "-I../exercises/tutor", "-I../exercises/own-raft/battery", "-include",
-         "../exercises/tutor/clangd.h")
+         "-I../code/raft", "-I../code/raftd", "-I../code/sim", "-I../exercises/tutor",
+         "-I../exercises/own-raft/battery", "-include", "../exercises/tutor/clangd.h")
 
 
 def give_compile_flags():

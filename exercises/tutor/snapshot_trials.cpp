@@ -4,8 +4,8 @@
 #include <type_traits>
 #include <utility>
 
-#include "compaction/compacting_node.h"
-#include "simulation/host.h"
+#include "raft/compaction/compacting_node.h"
+#include "sim/simulation/host.h"
 #include "trials.h"
 
 namespace raft {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "core/log.h"
+#include "raft/core/log.h"
 
 /// A snapshot has arrived. Makes the log fit to it.
 /// @param last  the position of the last entry that it replaces

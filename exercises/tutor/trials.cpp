@@ -6,11 +6,11 @@
 #include <iterator>
 #include <utility>
 
-#include "campaign/draw.h"
-#include "campaign/shorten.h"
-#include "invariants/report.h"
-#include "scenario/scenario_parser.h"
-#include "scenario/scenario_run.h"
+#include "analysis/invariants/report.h"
+#include "sim/campaign/draw.h"
+#include "sim/campaign/shorten.h"
+#include "sim/scenario/scenario_parser.h"
+#include "sim/scenario/scenario_run.h"
 
 using raft::DrawnRun;
 using raft::NodeType;

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "simulation/host.h"
+#include "sim/simulation/host.h"
 
 /// What goes wrong in `seeds` drawn runs of the node that `make` makes, told as a campaign tells
 /// it; "" if nothing does. The shortest scenario of the failure is left in my/trouble.raft.

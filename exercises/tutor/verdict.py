@@ -190,7 +190,7 @@ def warnings_in(said):
     return style(f"{count}:\n" + folded("  " + found[0], "  "), "dim")
 
 
-# ---- what the raft program judges, as it does in the page (code/tutor)
+# ---- what the raft program judges, as it does in the page (code/sim/tutor)
 
 def judged(exercise, file, run=perform):
     """What it says of an answer or a scenario."""

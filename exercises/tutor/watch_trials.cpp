@@ -6,9 +6,9 @@
 #include <set>
 #include <utility>
 
-#include "bugs/store.h"
-#include "store/store.h"
-#include "store/watches.h"
+#include "raftd/store/store.h"
+#include "raftd/store/watches.h"
+#include "sim/bugs/store.h"
 
 using namespace raft::store;
 

@@ -1,7 +1,7 @@
 #pragma once
 /// @file
 /// Runs a sequence of steps for a display that watches a key, against the correct server and
-/// against one with a bug (code/bugs/store.h).
+/// against one with a bug (code/sim/bugs/store.h).
 
 #include <cstdint>
 #include <string>

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "membership/raft.h"
-#include "simulation/host.h"
+#include "raft/membership/raft.h"
+#include "sim/simulation/host.h"
 #include "trials.h"
 
 namespace raft {

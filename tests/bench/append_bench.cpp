@@ -13,13 +13,13 @@
 #include <variant>
 #include <vector>
 
-#include "background/key_value_store.h"
 #include "bench/stopwatch.h"
-#include "core/ensure.h"
-#include "membership/raft.h"
-#include "server/server.h"
-#include "storage/file_disk.h"
-#include "storage/temporary_directory.h"
+#include "raft/background/key_value_store.h"
+#include "raft/core/ensure.h"
+#include "raft/membership/raft.h"
+#include "raft/server/server.h"
+#include "raft/storage/file_disk.h"
+#include "raft/storage/temporary_directory.h"
 
 namespace raft::bench {
 namespace {

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <span>
 
-#include "core/log.h"
+#include "raft/core/log.h"
 
 namespace raft::bench {
 

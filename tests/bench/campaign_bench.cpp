@@ -5,9 +5,9 @@
 
 #include <cstdint>
 
-#include "campaign/campaign.h"
-#include "core/ensure.h"
-#include "simulation/catalogue.h"
+#include "raft/core/ensure.h"
+#include "sim/campaign/campaign.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft::bench {
 namespace {

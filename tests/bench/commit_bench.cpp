@@ -11,8 +11,8 @@
 
 #include "bench/allocations.h"
 #include "bench/three_servers.h"
-#include "membership/raft.h"
-#include "safety/safe_node.h"
+#include "raft/membership/raft.h"
+#include "raft/safety/safe_node.h"
 
 namespace raft::bench {
 namespace {

@@ -15,10 +15,10 @@
 #include <string_view>
 #include <vector>
 
-#include "availability/available_node.h"
 #include "bench/allocations.h"
 #include "bench/three_servers.h"
-#include "membership/raft.h"
+#include "raft/availability/available_node.h"
+#include "raft/membership/raft.h"
 
 namespace raft::bench {
 namespace {

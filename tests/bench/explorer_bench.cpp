@@ -5,10 +5,10 @@
 
 #include <cstdint>
 
-#include "core/ensure.h"
-#include "explorer/search.h"
-#include "simulation/catalogue.h"
-#include "simulation/stage.h"
+#include "raft/core/ensure.h"
+#include "sim/explorer/search.h"
+#include "sim/simulation/catalogue.h"
+#include "sim/simulation/stage.h"
 
 namespace raft::bench {
 namespace {

@@ -6,12 +6,12 @@
 
 #include <vector>
 
-#include "core/ensure.h"
-#include "linearizability/busy_clients.h"
-#include "linearizability/busy_models.h"
-#include "linearizability/counter_model.h"
-#include "linearizability/linearizability.h"
-#include "linearizability/txn_checker.h"
+#include "analysis/linearizability/busy_clients.h"
+#include "analysis/linearizability/busy_models.h"
+#include "analysis/linearizability/counter_model.h"
+#include "analysis/linearizability/linearizability.h"
+#include "analysis/linearizability/txn_checker.h"
+#include "raft/core/ensure.h"
 
 namespace raft::bench {
 namespace {

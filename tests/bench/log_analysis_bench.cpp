@@ -7,10 +7,10 @@
 #include <ctime>
 #include <vector>
 
-#include "core/ensure.h"
-#include "log_analysis/parser.h"
-#include "log_analysis/practice.h"
-#include "log_analysis/report.h"
+#include "analysis/log_analysis/parser.h"
+#include "analysis/log_analysis/practice.h"
+#include "analysis/log_analysis/report.h"
+#include "raft/core/ensure.h"
 
 namespace raft::bench {
 namespace {

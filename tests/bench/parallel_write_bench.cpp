@@ -14,14 +14,14 @@
 #include <utility>
 #include <vector>
 
-#include "availability/parallel_write.h"
-#include "background/key_value_store.h"
 #include "bench/stopwatch.h"
-#include "clients/reading_node.h"
-#include "core/ensure.h"
-#include "server/server.h"
-#include "storage/file_disk.h"
-#include "storage/temporary_directory.h"
+#include "raft/availability/parallel_write.h"
+#include "raft/background/key_value_store.h"
+#include "raft/clients/reading_node.h"
+#include "raft/core/ensure.h"
+#include "raft/server/server.h"
+#include "raft/storage/file_disk.h"
+#include "raft/storage/temporary_directory.h"
 
 namespace raft::bench {
 namespace {

@@ -13,10 +13,10 @@
 #include <vector>
 
 #include "bench/stopwatch.h"
-#include "core/ensure.h"
-#include "plain_host/plain_network.h"
-#include "plain_host/switchable/performance.h"
-#include "plain_host/switchable/storage.h"
+#include "raft/core/ensure.h"
+#include "sim/plain_host/plain_network.h"
+#include "sim/plain_host/switchable/performance.h"
+#include "sim/plain_host/switchable/storage.h"
 
 namespace raft::bench {
 namespace {

@@ -13,10 +13,10 @@
 #include <vector>
 
 #include "bench/stopwatch.h"
-#include "core/ensure.h"
-#include "storage/file_disk.h"
-#include "storage/recovery.h"
-#include "storage/temporary_directory.h"
+#include "raft/core/ensure.h"
+#include "raft/storage/file_disk.h"
+#include "raft/storage/recovery.h"
+#include "raft/storage/temporary_directory.h"
 
 namespace raft::bench {
 namespace {

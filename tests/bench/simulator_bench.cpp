@@ -9,11 +9,11 @@
 #include <cstdint>
 #include <string>
 
-#include "core/ensure.h"
-#include "scenario/scenario.h"
-#include "scenario/scenario_run.h"
-#include "simulation/catalogue.h"
-#include "simulation/stage.h"
+#include "raft/core/ensure.h"
+#include "sim/scenario/scenario.h"
+#include "sim/scenario/scenario_run.h"
+#include "sim/simulation/catalogue.h"
+#include "sim/simulation/stage.h"
 
 namespace raft::bench {
 namespace {

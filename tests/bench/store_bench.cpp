@@ -14,8 +14,8 @@
 
 #include "bench/stopwatch.h"
 #include "bench/store_workloads.h"
-#include "core/ensure.h"
-#include "store/store.h"
+#include "raft/core/ensure.h"
+#include "raftd/store/store.h"
 
 namespace raft::bench {
 namespace {

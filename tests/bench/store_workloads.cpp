@@ -6,13 +6,13 @@
 #include <utility>
 #include <variant>
 
-#include "core/ensure.h"
-#include "core/random.h"
-#include "security/guard.h"
-#include "security/users.h"
-#include "store/store.h"
-#include "store/store_image.h"
-#include "store/watches.h"
+#include "raft/core/ensure.h"
+#include "raft/core/random.h"
+#include "raftd/security/guard.h"
+#include "raftd/security/users.h"
+#include "raftd/store/store.h"
+#include "raftd/store/store_image.h"
+#include "raftd/store/watches.h"
 
 namespace raft::bench {
 namespace {

@@ -10,15 +10,15 @@
 #include <variant>
 #include <vector>
 
-#include "availability/parallel_write.h"
 #include "bench/byte_counter.h"
-#include "core/command.h"
-#include "core/ensure.h"
-#include "core/vocabulary.h"
-#include "node/any_message.h"
-#include "node/effects.h"
-#include "node/input.h"
-#include "node/setup.h"
+#include "raft/availability/parallel_write.h"
+#include "raft/core/command.h"
+#include "raft/core/ensure.h"
+#include "raft/core/vocabulary.h"
+#include "raft/node/any_message.h"
+#include "raft/node/effects.h"
+#include "raft/node/input.h"
+#include "raft/node/setup.h"
 
 namespace raft::bench {
 

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""One slug names a chapter everywhere: chapters/02-election, code/election, tests/election,
+"""One slug names a chapter everywhere: chapters/02-election, code/raft/election, tests/raft/election,
 diagrams/02-election. Each chapter also gives the commands that a reader needs to start there."""
 
 import re

@@ -2,7 +2,7 @@
 """The clause map has no gap: what a clause of docs/clauses.toml names exists, and each clause has
 code and a test and is stated in exactly one chapter or appendix.
 
-    /usr/bin/python3 tests/house/clauses.py .
+    /usr/bin/python3 tests/book/clauses.py .
 """
 
 import re

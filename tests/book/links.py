@@ -2,7 +2,7 @@
 """The book stands alone: every link inside it leads somewhere, and no page asks the network for
 anything.
 
-    /usr/bin/python3 tests/house/links.py build/book/html
+    /usr/bin/python3 tests/book/links.py build/book/html
 """
 
 import re

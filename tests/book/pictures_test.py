@@ -88,7 +88,7 @@ class Pictures(unittest.TestCase):
     def test_terms_have_the_colours_of_the_recorded_figures(self):
         root = EXTENSIONS.parents[1]
         colours = [re.findall(r"--t\d+: #\w+", (root / file).read_text(encoding="utf-8"))
-                   for file in ("code/drawing/drawing.css", "docs/_static/pictures.css")]
+                   for file in ("code/web/drawing/drawing.css", "docs/_static/pictures.css")]
         self.assertEqual(*map(sorted, colours))
 
     def test_a_moment_is_a_caption_or_an_election(self):

@@ -23,7 +23,7 @@ REMEDY = """
 The versions of the plain Raft differ in other ways than recorded. If you fixed one version, make
 the same fix in the others. If the difference is intended, run:
 
-    tests/house/plain_versions.py --update"""
+    tests/book/plain_versions.py --update"""
 
 
 def significant_lines(file: SourceFile) -> list[str]:

@@ -1,4 +1,4 @@
-"""The sources of the C++ reference. tests/browser/book.test.mjs tests the built pages."""
+"""The sources of the C++ reference. tests/web/browser/book.test.mjs tests the built pages."""
 
 import io
 import re

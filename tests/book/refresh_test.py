@@ -44,9 +44,9 @@ class Refresh(unittest.TestCase):
         for name in ("docs/_ext", "docs/_refresh", "exercises/tutor", "code/plain/election",
                      "diagrams/01-background", "diagrams/02-election"):
             shutil.copytree(ROOT / name, self.root / name, ignore=shutil.ignore_patterns("*.svg"))
-        for name in ("docs/clauses.toml", "code/drawing/drawing.css", "code/chapter_versions.txt",
-                     "code/playground/assemble.py", "code/playground/challenges.py",
-                     "tests/house/include_graph.py"):
+        for name in ("docs/clauses.toml", "code/web/drawing/drawing.css", "code/chapter_versions.txt",
+                     "code/web/playground/assemble.py", "code/web/playground/challenges.py",
+                     "tests/repository/include_graph.py"):
             (self.root / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, self.root / name)
         (self.root / "README.md").touch()
@@ -152,7 +152,7 @@ class Refresh(unittest.TestCase):
         for folder in ("core", "node"):
             (self.root / "code" / folder).mkdir()
             (self.root / "code" / folder / "a.h").write_text("int a;\n", encoding="utf-8")
-        header = self.root / "code/node/a.h"
+        header = self.root / "code/raft/node/a.h"
         self.refresh()
         self.edit(header, "int a;", '#include "core/a.h"\nint a;')
         self.assertIn("Wrote diagrams/architecture/folders.svg", self.refresh())

@@ -1,4 +1,4 @@
-"""The search's data and the indexes, in a small book. tests/browser/book.test.mjs tests ranking."""
+"""The search's data and the indexes, in a small book. tests/web/browser/book.test.mjs tests ranking."""
 
 import json
 import re

@@ -83,3 +83,8 @@ test_program(exercise-frame-tests exercise-trials ${trials} plain_sheets_test.cp
   two_turnstiles_test.cpp whole_node_test.cpp AREAS unit exercises)
 compile_alone(guard_trials_test.cpp plain_sheets_test.cpp)
 discover_area_tests(exercise-frame-tests exercises.)
+
+add_subdirectory(grading)
+add_subdirectory(own_raft_pipe)
+add_subdirectory(own_raft_variations)
+add_subdirectory(own_raft_mutants)

@@ -11,12 +11,12 @@
 #include <utility>
 #include <variant>
 
-#include "availability/check_quorum.h"
-#include "availability/leadership_transfer.h"
-#include "availability/pre_vote.h"
-#include "availability/stickiness.h"
-#include "clients/reading_node.h"
-#include "compaction/compacting_node.h"
+#include "raft/availability/check_quorum.h"
+#include "raft/availability/leadership_transfer.h"
+#include "raft/availability/pre_vote.h"
+#include "raft/availability/stickiness.h"
+#include "raft/clients/reading_node.h"
+#include "raft/compaction/compacting_node.h"
 #include "stranger.h"
 
 namespace raft {

@@ -6,8 +6,8 @@
 #include <iterator>
 
 #include "log_trials.h"
+#include "raft/storage/batch.h"
 #include "saving_trials.h"
-#include "storage/batch.h"
 
 namespace raft::storage {
 namespace {

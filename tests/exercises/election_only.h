@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "core/majority.h"
-#include "core/random.h"
 #include "own_node.h"
+#include "raft/core/majority.h"
+#include "raft/core/random.h"
 
 namespace raft {
 

@@ -2,9 +2,9 @@
 /// @file
 /// The reference solution for all 24 levels of own-raft, in one class as a reader would write it.
 ///
-/// tests/own_raft_mutants mutates this file, and each mutant must fail by the level that teaches
-/// its rule. A comment that starts with "Level N" gives that level for the code below it, and a
-/// trailing "level N" overrides it for one line. A redundant check adds harmless mutants.
+/// tests/exercises/own_raft_mutants mutates this file, and each mutant must fail by the level that
+/// teaches its rule. A comment that starts with "Level N" gives that level for the code below it,
+/// and a trailing "level N" overrides it for one line. A redundant check adds harmless mutants.
 
 #include <algorithm>
 #include <cstdint>
@@ -15,11 +15,11 @@
 #include <variant>
 #include <vector>
 
-#include "core/log.h"
-#include "core/random.h"
-#include "core/server_set.h"
-#include "membership/configuration.h"
 #include "own_node.h"
+#include "raft/core/log.h"
+#include "raft/core/random.h"
+#include "raft/core/server_set.h"
+#include "raft/membership/configuration.h"
 
 namespace raft {
 

@@ -30,7 +30,7 @@ class StartFromOwnProgram(unittest.TestCase):
     def type_in(self, chapter, name="my/database"):
         folder = self.house.root / name
         shutil.rmtree(folder, ignore_errors=True)
-        subprocess.run([ROOT / "code/cli/copy.sh", str(chapter), folder], check=True,
+        subprocess.run([ROOT / "code/tools/cli/copy.sh", str(chapter), folder], check=True,
                        capture_output=True)
         for file in folder.iterdir():
             file.write_bytes(file.read_bytes() + SIGNATURE)

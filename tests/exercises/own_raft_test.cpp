@@ -7,13 +7,13 @@
 
 #include "battery.h"
 #include "book_raft.h"
-#include "bugs/bugs.h"
-#include "bugs/each_bug.h"
 #include "checked_run.h"
 #include "message_counts.h"
 #include "own_host.h"
 #include "readers.h"
-#include "scenario/scenario_run.h"
+#include "sim/bugs/bugs.h"
+#include "sim/bugs/each_bug.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <gmock/gmock.h>
 
-#include "core/majority.h"
+#include "raft/core/majority.h"
 
 namespace raft::read_trials_test {
 namespace {

@@ -191,7 +191,7 @@ class Verify(unittest.TestCase):
 
     def verify(self, header):
         (self.folder / "raft.h").write_text(header, encoding="utf-8")
-        return run(ROOT / "tests/chapters/run", "4", self.folder).stdout
+        return run(ROOT / "code/tools/verify/run", "4", self.folder).stdout
 
     def test_it_names_a_bug_only_in_the_readers_own_program(self):
         debugging = next(one for one in all_exercises() if one.label == "4e").starter_text()

@@ -4,14 +4,14 @@
 
 #include <algorithm>
 
+#include "analysis/text/lines.h"
 #include "battery.h"
 #include "checked_run.h"
-#include "core/random.h"
 #include "fuzzer_failure.h"
 #include "own_host.h"
 #include "portable_scenario.h"
+#include "raft/core/random.h"
 #include "switchable_raft.h"
-#include "text/lines.h"
 
 namespace raft::saved_scenario_test {
 

@@ -8,13 +8,13 @@
 #include <set>
 #include <sstream>
 
+#include "analysis/text/lines.h"
 #include "battery.h"
-#include "campaign/draw.h"
 #include "checked_run.h"
 #include "own_host.h"
 #include "own_raft_mistakes.h"
 #include "readers.h"
-#include "text/lines.h"
+#include "sim/campaign/draw.h"
 
 namespace raft::step_checker_test {
 

@@ -1,7 +1,8 @@
 #pragma once
 /// @file
 /// A reader's Raft for all 24 levels whose style and bugs are chosen at run time, so that all the
-/// variants cost one compilation. tests/own_raft_variations lists the source of each style.
+/// variants cost one compilation. tests/exercises/own_raft_variations lists the source of each
+/// style.
 
 #include <cstdint>
 #include <memory>

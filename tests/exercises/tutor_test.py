@@ -224,7 +224,7 @@ class TheSetting(unittest.TestCase):
 
     def test_a_name_is_looked_up_only_in_the_included_headers(self):
         starter = load(ROOT / "exercises/12-security/03-may-i").starter
-        self.assertEqual([*setting.homes_of_types(starter)], ["code/store/requests.h"])
+        self.assertEqual([*setting.homes_of_types(starter)], ["code/raftd/store/requests.h"])
 
     def test_each_name_that_a_starter_takes_from_the_house_has_a_home(self):
         for exercise in (e for e in all_exercises() if e.in_cpp):

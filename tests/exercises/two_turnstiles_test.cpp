@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "background/key_value_image.h"
-#include "clients/sessions.h"
+#include "raft/background/key_value_image.h"
+#include "raft/clients/sessions.h"
 
 namespace raft {
 namespace {

@@ -25,7 +25,7 @@ endif()
 # Of the service this one needs the messages and their translation. The rest would take minutes.
 if(TARGET raft-protocol)
   fuzz(raft-store request)
-  target_sources(fuzz-request PRIVATE ${PROJECT_SOURCE_DIR}/code/service/rpc/translation.cpp)
+  target_sources(fuzz-request PRIVATE ${PROJECT_SOURCE_DIR}/code/raftd/rpc/translation.cpp)
   target_link_libraries(fuzz-request PRIVATE raft-protocol)
 endif()
 get_property(FUZZERS DIRECTORY PROPERTY BUILDSYSTEM_TARGETS)

@@ -11,11 +11,11 @@
 #include <string_view>
 #include <vector>
 
-#include "core/checksum.h"
-#include "core/ensure.h"
-#include "storage/encoding.h"
-#include "wire/datagram.h"
-#include "wire/framing.h"
+#include "raft/core/checksum.h"
+#include "raft/core/ensure.h"
+#include "raft/storage/encoding.h"
+#include "raft/wire/datagram.h"
+#include "raft/wire/framing.h"
 
 namespace {
 

@@ -14,12 +14,12 @@
 #include <string>
 #include <vector>
 
-#include "core/ensure.h"
-#include "membership/configuration.h"
-#include "rendering/words.h"
-#include "scenario/scenario.h"
-#include "simulation/catalogue.h"
-#include "simulation/host.h"
+#include "analysis/rendering/words.h"
+#include "raft/core/ensure.h"
+#include "raft/membership/configuration.h"
+#include "sim/scenario/scenario.h"
+#include "sim/simulation/catalogue.h"
+#include "sim/simulation/host.h"
 
 namespace {
 

@@ -6,9 +6,9 @@
 #include <optional>
 #include <string_view>
 
-#include "core/ensure.h"
-#include "linearizability/history_file.h"
-#include "linearizability/window_timeline.h"
+#include "analysis/linearizability/history_file.h"
+#include "analysis/linearizability/window_timeline.h"
+#include "raft/core/ensure.h"
 
 namespace {
 

@@ -16,8 +16,8 @@
 #include <string>
 #include <string_view>
 
-#include "core/ensure.h"
-#include "service/http/http_listener.h"
+#include "raft/core/ensure.h"
+#include "raftd/http/http_listener.h"
 
 namespace {
 

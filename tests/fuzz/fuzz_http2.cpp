@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/ensure.h"
-#include "service/http2/status_rewriter.h"
+#include "raft/core/ensure.h"
+#include "raftd/http2/status_rewriter.h"
 
 namespace {
 

@@ -8,10 +8,10 @@
 #include <string>
 #include <string_view>
 
-#include "core/checksum.h"
-#include "core/ensure.h"
-#include "service/datadir/identity.h"
-#include "storage/encoding.h"
+#include "raft/core/checksum.h"
+#include "raft/core/ensure.h"
+#include "raft/storage/encoding.h"
+#include "raftd/datadir/identity.h"
 
 namespace {
 

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/ensure.h"
-#include "service/base/addresses.h"
+#include "raft/core/ensure.h"
+#include "raftd/base/addresses.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace raft;

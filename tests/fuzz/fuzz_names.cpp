@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/ensure.h"
-#include "service/tls/certificate_names.h"
+#include "raft/core/ensure.h"
+#include "raftd/tls/certificate_names.h"
 
 namespace {
 

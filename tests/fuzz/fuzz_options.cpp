@@ -11,8 +11,8 @@
 #include <string>
 #include <string_view>
 
-#include "core/ensure.h"
-#include "service/app/options.h"
+#include "raft/core/ensure.h"
+#include "raftd/app/options.h"
 
 namespace {
 

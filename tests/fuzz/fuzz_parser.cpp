@@ -8,10 +8,10 @@
 #include <variant>
 #include <vector>
 
-#include "core/ensure.h"
-#include "scenario/blocks.h"
-#include "scenario/completion.h"
-#include "scenario/scenario.h"
+#include "raft/core/ensure.h"
+#include "sim/scenario/blocks.h"
+#include "sim/scenario/completion.h"
+#include "sim/scenario/scenario.h"
 
 namespace {
 

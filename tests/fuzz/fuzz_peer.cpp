@@ -9,14 +9,14 @@
 #include <variant>
 #include <vector>
 
-#include "core/ensure.h"
-#include "member/peer_message.h"
-#include "net/address.h"
-#include "net/grpc_refusal.h"
-#include "net/handshake.h"
-#include "net/replica_message.h"
-#include "service/peer/peer_protocol.h"
-#include "wire/framing.h"
+#include "raft/core/ensure.h"
+#include "raft/net/address.h"
+#include "raft/net/grpc_refusal.h"
+#include "raft/net/handshake.h"
+#include "raft/net/replica_message.h"
+#include "raft/wire/framing.h"
+#include "raftd/member/peer_message.h"
+#include "raftd/peer/peer_protocol.h"
 
 namespace {
 

@@ -12,11 +12,11 @@
 #include <utility>
 #include <vector>
 
-#include "core/ensure.h"
-#include "storage/batch.h"
-#include "storage/encoding.h"
-#include "storage/recovery.h"
-#include "storage/simulated_disk.h"
+#include "raft/core/ensure.h"
+#include "raft/storage/batch.h"
+#include "raft/storage/encoding.h"
+#include "raft/storage/recovery.h"
+#include "raft/storage/simulated_disk.h"
 
 namespace {
 

@@ -8,11 +8,11 @@
 #include <string>
 #include <string_view>
 
-#include "core/ensure.h"
-#include "security/guarded_store.h"
-#include "service/rpc/translation.h"
-#include "store/encoding.h"
-#include "store/request_check.h"
+#include "raft/core/ensure.h"
+#include "raftd/rpc/translation.h"
+#include "raftd/security/guarded_store.h"
+#include "raftd/store/encoding.h"
+#include "raftd/store/request_check.h"
 
 namespace {
 

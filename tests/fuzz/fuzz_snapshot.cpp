@@ -7,13 +7,13 @@
 #include <string>
 #include <string_view>
 
-#include "background/key_value_image.h"
-#include "core/checksum.h"
-#include "core/ensure.h"
-#include "storage/encoding.h"
-#include "storage/simulated_disk.h"
-#include "storage/snapshot_file.h"
-#include "storage/snapshot_recovery.h"
+#include "raft/background/key_value_image.h"
+#include "raft/core/checksum.h"
+#include "raft/core/ensure.h"
+#include "raft/storage/encoding.h"
+#include "raft/storage/simulated_disk.h"
+#include "raft/storage/snapshot_file.h"
+#include "raft/storage/snapshot_recovery.h"
 
 namespace {
 

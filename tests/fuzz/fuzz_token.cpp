@@ -16,8 +16,8 @@
 #include <string>
 #include <string_view>
 
-#include "core/ensure.h"
-#include "service/auth/web_tokens.h"
+#include "raft/core/ensure.h"
+#include "raftd/auth/web_tokens.h"
 
 namespace {
 

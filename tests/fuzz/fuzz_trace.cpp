@@ -15,10 +15,10 @@
 #include <string_view>
 #include <vector>
 
-#include "core/ensure.h"
-#include "invariants/judge.h"
-#include "trace/json_lines.h"
-#include "trace/merge.h"
+#include "analysis/invariants/judge.h"
+#include "analysis/trace/json_lines.h"
+#include "analysis/trace/merge.h"
+#include "raft/core/ensure.h"
 
 namespace {
 

@@ -59,9 +59,9 @@ done
 
 # Each event that there is, as the fuzzer of traces has it: without number, time and clock.
 sed -nE 's/^\{"seq":[0-9]+,"t":[0-9]+,(.*)\}$/\1/; T; s/,"clock":\[[0-9,]*\]//; p' \
-  "$source/tests/trace/every_kind.jsonl" |
+  "$source/tests/analysis/trace/every_kind.jsonl" |
   awk -v to="$build/corpus-trace/event-" '{ file = to NR; print > file; close(file) }'
-cp "$source/tests/trace/every_kind.jsonl" "$build/corpus-trace/"
+cp "$source/tests/analysis/trace/every_kind.jsonl" "$build/corpus-trace/"
 
 # fuzz TARGET LONGEST_INPUT [OPTION...]
 fuzz() {

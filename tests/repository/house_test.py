@@ -29,34 +29,34 @@ class IncludeGraph(SmallHouse):
         return include_graph.complaints(self.root / "code")
 
     def test_a_later_chapter_may_include_an_earlier_one(self):
-        self.write("code/safety/durability.h", '#include <map>\n#include "election/election.h"\n')
+        self.write("code/raft/safety/durability.h", '#include <map>\n#include "raft/election/election.h"\n')
         self.assertEqual(self.complaints(), [])
 
     def test_an_earlier_chapter_may_not_include_a_later_one(self):
-        self.write("code/election/election.h", '#pragma once\n#include "safety/durability.h"\n')
+        self.write("code/raft/election/election.h", '#pragma once\n#include "raft/safety/durability.h"\n')
         (complaint,) = self.complaints()
-        self.assertTrue(complaint.startswith('code/election/election.h:2: "safety/durability.h"'))
+        self.assertTrue(complaint.startswith('code/raft/election/election.h:2: "safety/durability.h"'))
 
     def test_no_part_may_include_the_stage(self):
-        self.write("code/membership/membership.h", '#include "invariants/view.h"\n')
+        self.write("code/raft/membership/membership.h", '#include "analysis/invariants/view.h"\n')
         self.assertEqual(len(self.complaints()), 1)
 
     def test_the_trace_may_not_include_the_stage(self):
-        self.write("code/trace/event.h", '#include "invariants/view.h"\n')
+        self.write("code/analysis/trace/event.h", '#include "analysis/invariants/view.h"\n')
         self.assertEqual(len(self.complaints()), 1)
 
     def test_the_core_needs_the_standard_library_only(self):
-        self.write("code/node/node.h", "#include <map>\n#include <fmt/format.h>\n")
-        self.write("code/trace/event.h", "#include <fmt/format.h>\n")
+        self.write("code/raft/node/node.h", "#include <map>\n#include <fmt/format.h>\n")
+        self.write("code/analysis/trace/event.h", "#include <fmt/format.h>\n")
         (complaint,) = self.complaints()
-        self.assertTrue(complaint.startswith("code/node/node.h: <fmt/format.h>"))
+        self.assertTrue(complaint.startswith("code/raft/node/node.h: <fmt/format.h>"))
 
     def test_the_subfolders_of_the_service_are_ordered(self):
-        self.write("code/service/rpc/kv.h", '#include "service/tls/files.h"\n')
+        self.write("code/raftd/rpc/kv.h", '#include "service/tls/files.h"\n')
         self.assertEqual(self.complaints(), [])
-        self.write("code/service/tls/files.h", '#include "service/rpc/kv.h"\n')
-        self.write("code/service/loose.h")
-        self.write("code/service/app/main.cpp", '#include "simulation/stage.h"\n')
+        self.write("code/raftd/tls/files.h", '#include "service/rpc/kv.h"\n')
+        self.write("code/raftd/loose.h")
+        self.write("code/raftd/app/main.cpp", '#include "sim/simulation/stage.h"\n')
         simulator, loose, backwards = self.complaints()
         self.assertIn("part of the simulator", simulator)
         self.assertIn("belongs in one of the subfolders", loose)
@@ -64,12 +64,12 @@ class IncludeGraph(SmallHouse):
 
     def test_a_subfolder_of_the_service_stays_small(self):
         for number in range(include_graph.MAX_SERVICE_FILES + 1):
-            self.write(f"code/service/rpc/call_{number}.h")
+            self.write(f"code/raftd/rpc/call_{number}.h")
         (complaint,) = self.complaints()
         self.assertIn("split it", complaint)
 
     def test_an_include_says_its_folder(self):
-        self.write("code/node/node.h", '#include "gate.h"\n#include "../election/election.h"\n')
+        self.write("code/raft/node/node.h", '#include "gate.h"\n#include "../election/election.h"\n')
         self.assertEqual(len(self.complaints()), 2)
 
     def test_a_folder_that_is_not_in_the_list_is_noticed(self):
@@ -79,7 +79,7 @@ class IncludeGraph(SmallHouse):
 
 class StandardHeaders(SmallHouse):
     def complaints(self, text):
-        self.write("code/node/gate.h", text)
+        self.write("code/raft/node/gate.h", text)
         return standard_headers.complaints(self.root / "code")
 
     def test_what_is_used_is_included(self):
@@ -88,7 +88,7 @@ class StandardHeaders(SmallHouse):
     def test_what_comes_along_with_another_header_does_not_count(self):
         (complaint,) = self.complaints("#include <map>\nstd::vector<int> all;\n")
         self.assertEqual(complaint,
-                         "code/node/gate.h uses names of <vector> and does not include it")
+                         "code/raft/node/gate.h uses names of <vector> and does not include it")
 
     def test_a_comment_uses_nothing(self):
         self.assertEqual(self.complaints("// as std::vector would\n"), [])
@@ -106,11 +106,11 @@ class Style(unittest.TestCase):
         return list(style.of_file(name, text))
 
     def test_a_header_with_an_opening_comment_is_fine(self):
-        self.assertEqual(self.complaints("code/node/gate.h", self.GOOD), [])
+        self.assertEqual(self.complaints("code/raft/node/gate.h", self.GOOD), [])
 
     def test_a_header_without_an_opening_comment_is_not(self):
         for text in ("#pragma once\n#include <map>\n", "#pragma once\n/// @file\n"):
-            self.assertEqual(len(self.complaints("code/node/gate.h", text)), 1)
+            self.assertEqual(len(self.complaints("code/raft/node/gate.h", text)), 1)
 
     def test_100_columns_are_allowed_and_101_are_not(self):
         self.assertEqual(self.complaints("code/a.cpp", "x" * 100), [])
@@ -135,12 +135,12 @@ class Style(unittest.TestCase):
         self.assertEqual(self.complaints("learn", inside), [])
 
     def test_a_name_that_says_nothing_is_found(self):
-        self.assertEqual(len(self.complaints("code/node/string_utils.cpp", "")), 1)
+        self.assertEqual(len(self.complaints("code/raft/node/string_utils.cpp", "")), 1)
 
 
 class NamedEncodings(SmallHouse):
     def complaints(self, text):
-        self.write("tests/house/some_test.py", text)
+        self.write("tests/repository/some_test.py", text)
         return [c.split(": say")[0] for c in named_encodings.complaints(self.root)]
 
     def test_text_in_the_encoding_of_the_locale_is_noticed(self):
@@ -152,7 +152,7 @@ class NamedEncodings(SmallHouse):
 
     def test_the_complaint_names_the_place(self):
         self.assertEqual(self.complaints("x = 1\nopen('f')\n"),
-                         ["tests/house/some_test.py:2: open"])
+                         ["tests/repository/some_test.py:2: open"])
 
     def test_text_in_utf_8_and_bytes_are_fine(self):
         for call in ('path.read_text(encoding="utf-8")', 'open("f", "w", encoding="utf-8")',
@@ -166,7 +166,7 @@ class NamedEncodings(SmallHouse):
 class Chapters(SmallHouse):
     def build(self):
         for name in ("chapters/01-background/chapter.md", "chapters/01-background/demo.cpp",
-                     "code/background/clock.h", "tests/background/clock_test.cpp",
+                     "code/raft/background/clock.h", "tests/raft/background/clock_test.cpp",
                      "diagrams/01-background/diverge.raft"):
             self.write(name)
         self.write("chapters/01-background/chapter.md", "Run `./learn demo 1`.")
@@ -181,9 +181,9 @@ class Chapters(SmallHouse):
 
     def test_a_chapter_without_its_code_is_noticed(self):
         self.build()
-        (self.root / "code/background/clock.h").unlink()
+        (self.root / "code/raft/background/clock.h").unlink()
         self.assertEqual(chapters.complaints(self.root),
-                         ["chapters/01-background has no code/background"])
+                         ["chapters/01-background has no code/raft/background"])
 
     def test_a_chapter_must_name_its_own_demo_in_every_edition(self):
         self.build()

@@ -58,7 +58,7 @@ ORDER = [
     "learn",        # shell: the parts of ./learn
 ]
 
-# The same rule holds for the subfolders of code/service/.
+# The same rule holds for the subfolders of code/raftd/.
 SERVICE_ORDER = ["proto", "base", "http2", "tls", "auth", "datadir", "tracing", "metrics", "peer",
                  "runtime", "listener", "rpc", "http", "shutdown", "commands", "app", "systemd"]
 MAX_SERVICE_FILES = 26
@@ -67,7 +67,7 @@ SIMULATOR = {"linearizability", "simulation", "scenario", "bugs", "plain_host", 
              "campaign", "member_sim", "tutor", "playground"}
 
 STANDARD_ONLY = ORDER[: ORDER.index("net")]
-TOUCHES_THE_SYSTEM = {"code/storage/file_disk.cpp", "code/storage/file_disk_system.cpp",
+TOUCHES_THE_SYSTEM = {"code/raft/storage/file_disk.cpp", "code/raft/storage/file_disk_system.cpp",
                       "code/plain/cluster/files.h", "code/plain/cluster/network.h",
                       "code/plain/cluster/warnings.h", "code/plain/clients/terminal.h",
                       "code/plain/security/network.h", "code/plain/security/tls.h"}
@@ -101,7 +101,7 @@ def map_complaints(code):
 
 
 def service_complaints(code):
-    """A sentence for each file of code/service/ that breaks the order of its subfolders."""
+    """A sentence for each file of code/raftd/ that breaks the order of its subfolders."""
     service = code / "service"
     for file in sorted(service.rglob("*")):
         name = f"code/{file.relative_to(code)}"

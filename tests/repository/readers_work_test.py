@@ -92,7 +92,7 @@ class Tutor(Checkout):
     def setUp(self):
         super().setUp()
         shutil.copy(ROOT / "learn", self.root)
-        for name in ("code/learn", "exercises/tutor", "exercises/own-raft",
+        for name in ("code/tools/learn", "exercises/tutor", "exercises/own-raft",
                      f"exercises/{SPLIT_VOTE}"):
             shutil.copytree(ROOT / name, self.root / name)
         self.answer = self.root / "my" / SPLIT_VOTE / "task.raft"

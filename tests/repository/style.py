@@ -60,7 +60,7 @@ def of_file(name, text):
 def of_source(name, lines):
     if not name.startswith("code/"):
         return
-    # The plain Raft keeps the whole algorithm in one file; tests/plain_host limits the total.
+    # The plain Raft keeps the whole algorithm in one file; tests/sim/plain_host limits the total.
     if len(lines) > LONGEST_FILE and not re.fullmatch(r"code/plain/\w+/raft\.h", name):
         yield f"{name}: {len(lines)} lines; {LONGEST_FILE} is the limit, so it is two things"
     # The plain Raft is read as a whole program, and has no Doxygen comments.

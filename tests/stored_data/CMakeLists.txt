@@ -43,11 +43,6 @@ add_node_test("" stored-data.pages ${CMAKE_CURRENT_SOURCE_DIR}/pages.test.mjs)
 if(TARGET raft-net)
   stored_data_program(counting-replica stored-data replica.cpp)
   target_link_libraries(counting-replica PRIVATE raft::net)
-  # It includes "raft/...", as users of the installed package do.
-  set(include ${CMAKE_CURRENT_BINARY_DIR}/include)
-  file(MAKE_DIRECTORY ${include})
-  file(CREATE_LINK ${PROJECT_SOURCE_DIR}/code ${include}/raft SYMBOLIC)
-  target_include_directories(counting-replica PRIVATE ${include})
 
   add_dependencies(stored-data-programs key-list)
   add_test(NAME stored-data.replica COMMAND ${PYTHON} -B

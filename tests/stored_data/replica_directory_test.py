@@ -2,7 +2,7 @@
 
     replica_directory_test.py REPLICA KEY_LIST
 
-REPLICA is replica.cpp, and KEY_LIST is ../net/key_list.cpp.
+REPLICA is replica.cpp, and KEY_LIST is ../raft/net/key_list.cpp.
 Needs the loopback port 44960.
 """
 
@@ -15,7 +15,7 @@ from pathlib import Path
 from fixed_ports import reserved
 
 HERE = Path(__file__).resolve().parent
-sys.path.append(str(HERE.parent / "net"))
+sys.path.append(str(HERE.parent / "raft/net"))
 
 from key_list import ReplicaTest, contents  # noqa: E402
 

@@ -1,9 +1,9 @@
-#include "invariants/invariant.h"
+#include "analysis/invariants/invariant.h"
 
 #include <array>
 #include <utility>
 
-#include "invariants/promise_texts.h"
+#include "analysis/invariants/promise_texts.h"
 
 namespace raft {
 namespace {

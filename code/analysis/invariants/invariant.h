@@ -9,9 +9,9 @@
 #include <string_view>
 #include <vector>
 
-#include "core/vocabulary.h"
-#include "invariants/promise_set.h"
-#include "invariants/violation.h"
+#include "analysis/invariants/promise_set.h"
+#include "analysis/invariants/violation.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

@@ -1,12 +1,12 @@
-#include "invariants/invariants.h"
+#include "analysis/invariants/invariants.h"
 
 #include <algorithm>
 #include <string_view>
 #include <utility>
 
-#include "invariants/invariant.h"
-#include "membership/configuration.h"
-#include "text/readable.h"
+#include "analysis/invariants/invariant.h"
+#include "analysis/text/readable.h"
+#include "raft/membership/configuration.h"
 
 namespace raft {
 namespace {

@@ -17,14 +17,14 @@
 #include <string>
 #include <vector>
 
-#include "background/key_value_store.h"
-#include "invariants/invariant.h"
-#include "invariants/observer.h"
-#include "invariants/relabelled_digest.h"
-#include "invariants/state_summary.h"
-#include "invariants/view.h"
-#include "invariants/violation.h"
-#include "node/effects.h"
+#include "analysis/invariants/invariant.h"
+#include "analysis/invariants/observer.h"
+#include "analysis/invariants/relabelled_digest.h"
+#include "analysis/invariants/state_summary.h"
+#include "analysis/invariants/view.h"
+#include "analysis/invariants/violation.h"
+#include "raft/background/key_value_store.h"
+#include "raft/node/effects.h"
 
 namespace raft {
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "invariants/invariants.h"
+#include "analysis/invariants/invariants.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "invariants/judge.h"
+#include "analysis/invariants/judge.h"
 
 #include <algorithm>
 #include <array>
@@ -6,9 +6,9 @@
 #include <utility>
 #include <variant>
 
-#include "invariants/invariants.h"
-#include "trace/cases.h"
-#include "trace/replay.h"
+#include "analysis/invariants/invariants.h"
+#include "analysis/trace/cases.h"
+#include "analysis/trace/replay.h"
 
 namespace raft {
 namespace {

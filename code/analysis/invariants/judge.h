@@ -1,7 +1,7 @@
 #pragma once
 /// @file
 /// Checks a recorded run against the invariants. On the stage they are checked while the run goes
-/// on; real members can only be judged by what they have recorded (service/tracing/recorder.h,
+/// on; real members can only be judged by what they have recorded (raftd/tracing/recorder.h,
 /// trace/merge.h). That is the whole of what they did, and nothing that a crash has undone.
 
 #include <cstdint>
@@ -9,8 +9,8 @@
 #include <optional>
 #include <string>
 
-#include "invariants/violation.h"
-#include "trace/event.h"
+#include "analysis/invariants/violation.h"
+#include "analysis/trace/event.h"
 
 namespace raft {
 

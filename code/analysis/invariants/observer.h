@@ -8,12 +8,12 @@
 #include <variant>
 #include <vector>
 
-#include "compaction/snapshot_events.h"
-#include "core/log.h"
-#include "node/events.h"
-#include "node/part.h"
-#include "node/setup.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "raft/compaction/snapshot_events.h"
+#include "raft/core/log.h"
+#include "raft/node/events.h"
+#include "raft/node/part.h"
+#include "raft/node/setup.h"
 
 namespace raft {
 

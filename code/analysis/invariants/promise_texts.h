@@ -11,8 +11,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/vocabulary.h"
-#include "invariants/violation.h"
+#include "analysis/invariants/violation.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

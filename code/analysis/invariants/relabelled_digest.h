@@ -18,16 +18,16 @@
 #include <utility>
 #include <variant>
 
-#include "core/digest.h"
-#include "core/log.h"
-#include "core/random.h"
-#include "election/election_timer.h"
-#include "election/role.h"
-#include "membership/catch_up.h"
-#include "membership/change.h"
-#include "membership/configuration.h"
-#include "node/entries.h"
-#include "replication/progress.h"
+#include "raft/core/digest.h"
+#include "raft/core/log.h"
+#include "raft/core/random.h"
+#include "raft/election/election_timer.h"
+#include "raft/election/role.h"
+#include "raft/membership/catch_up.h"
+#include "raft/membership/change.h"
+#include "raft/membership/configuration.h"
+#include "raft/node/entries.h"
+#include "raft/replication/progress.h"
 
 namespace raft {
 

@@ -1,10 +1,10 @@
-#include "invariants/report.h"
+#include "analysis/invariants/report.h"
 
 #include <algorithm>
 #include <string_view>
 
-#include "invariants/rules.h"
-#include "text/readable.h"
+#include "analysis/invariants/rules.h"
+#include "analysis/text/readable.h"
 
 namespace raft {
 namespace {

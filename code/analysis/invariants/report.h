@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "invariants/violation.h"
-#include "trace/node_name.h"
+#include "analysis/invariants/violation.h"
+#include "analysis/trace/node_name.h"
 
 namespace raft {
 

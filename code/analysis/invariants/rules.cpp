@@ -1,4 +1,4 @@
-#include "invariants/rules.h"
+#include "analysis/invariants/rules.h"
 
 #include <array>
 #include <utility>

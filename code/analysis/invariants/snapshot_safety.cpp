@@ -1,10 +1,10 @@
 // Snapshot Safety: what takes the place of a log is what the log has made.
 
-#include "clients/sessions.h"
-#include "core/state_machine.h"
-#include "invariants/invariants.h"
-#include "rendering/words.h"
-#include "text/readable.h"
+#include "analysis/invariants/invariants.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/readable.h"
+#include "raft/clients/sessions.h"
+#include "raft/core/state_machine.h"
 
 namespace raft {
 

@@ -4,9 +4,9 @@
 /// server goes on while its disk is at work, so a step is judged when the node is further already:
 /// this is what it is judged by.
 
-#include "invariants/view.h"
-#include "node/effects.h"
-#include "trace/event.h"
+#include "analysis/invariants/view.h"
+#include "analysis/trace/event.h"
+#include "raft/node/effects.h"
 
 namespace raft {
 

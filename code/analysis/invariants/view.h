@@ -7,14 +7,14 @@
 #include <optional>
 #include <variant>
 
-#include "compaction/snapshot_events.h"
-#include "core/log.h"
-#include "core/snapshot.h"
-#include "election/role.h"
-#include "membership/configuration.h"
-#include "node/effects.h"
-#include "replication/progress.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "raft/compaction/snapshot_events.h"
+#include "raft/core/log.h"
+#include "raft/core/snapshot.h"
+#include "raft/election/role.h"
+#include "raft/membership/configuration.h"
+#include "raft/node/effects.h"
+#include "raft/replication/progress.h"
 
 namespace raft {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/vocabulary.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "linearizability/client_history.h"
+#include "analysis/linearizability/client_history.h"
 
 #include <map>
 #include <optional>

@@ -5,8 +5,8 @@
 
 #include <vector>
 
-#include "linearizability/key_operation.h"
-#include "trace/event.h"
+#include "analysis/linearizability/key_operation.h"
+#include "analysis/trace/event.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "linearizability/client_overlap.h"
+#include "analysis/linearizability/client_overlap.h"
 
 #include <algorithm>
 #include <map>

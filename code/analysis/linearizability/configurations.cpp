@@ -1,4 +1,4 @@
-#include "linearizability/configurations.h"
+#include "analysis/linearizability/configurations.h"
 
 #include <algorithm>
 

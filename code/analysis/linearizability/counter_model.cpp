@@ -1,4 +1,4 @@
-#include "linearizability/counter_model.h"
+#include "analysis/linearizability/counter_model.h"
 
 #include <fmt/format.h>
 
@@ -6,10 +6,10 @@
 #include <memory>
 #include <tuple>
 
-#include "core/ensure.h"
-#include "linearizability/model_explanation.h"
-#include "linearizability/model_partitions.h"
-#include "text/parse_integer.h"
+#include "analysis/linearizability/model_explanation.h"
+#include "analysis/linearizability/model_partitions.h"
+#include "analysis/text/parse_integer.h"
+#include "raft/core/ensure.h"
 
 namespace raft {
 

@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "linearizability/linearizability.h"
-#include "linearizability/sequential_model.h"
+#include "analysis/linearizability/linearizability.h"
+#include "analysis/linearizability/sequential_model.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "linearizability/edn.h"
+#include "analysis/linearizability/edn.h"
 
 #include <fmt/format.h>
 
@@ -6,7 +6,7 @@
 #include <charconv>
 #include <utility>
 
-#include "text/in_quotes.h"
+#include "analysis/text/in_quotes.h"
 
 namespace raft {
 namespace {

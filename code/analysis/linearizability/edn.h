@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "text/diagnostic.h"
+#include "analysis/text/diagnostic.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "linearizability/history_failed_writes.h"
+#include "analysis/linearizability/history_failed_writes.h"
 
 #include <fmt/format.h>
 

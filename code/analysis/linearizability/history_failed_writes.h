@@ -3,8 +3,8 @@
 /// A failed write has no effect, so the search ignores it. If a client read its value anyway (an
 /// aborted read), that write is the best clue to the bug.
 
-#include "linearizability/history_file.h"
-#include "linearizability/impossible_window.h"
+#include "analysis/linearizability/history_file.h"
+#include "analysis/linearizability/impossible_window.h"
 
 namespace raft {
 

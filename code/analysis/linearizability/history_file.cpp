@@ -1,16 +1,16 @@
-#include "linearizability/history_file.h"
+#include "analysis/linearizability/history_file.h"
 
 #include <algorithm>
 #include <limits>
 #include <set>
 #include <utility>
 
-#include "linearizability/counter_model.h"
-#include "linearizability/history_failed_writes.h"
-#include "linearizability/jepsen_history.h"
-#include "linearizability/txn_checker.h"
-#include "text/byte_order_mark.h"
-#include "text/parse_integer.h"
+#include "analysis/linearizability/counter_model.h"
+#include "analysis/linearizability/history_failed_writes.h"
+#include "analysis/linearizability/jepsen_history.h"
+#include "analysis/linearizability/txn_checker.h"
+#include "analysis/text/byte_order_mark.h"
+#include "analysis/text/parse_integer.h"
 
 namespace raft {
 namespace {

@@ -10,10 +10,10 @@
 #include <string_view>
 #include <vector>
 
-#include "linearizability/history_lines.h"
-#include "linearizability/linearizability.h"
-#include "linearizability/txn_operation.h"
-#include "text/diagnostic.h"
+#include "analysis/linearizability/history_lines.h"
+#include "analysis/linearizability/linearizability.h"
+#include "analysis/linearizability/txn_operation.h"
+#include "analysis/text/diagnostic.h"
 
 namespace raft {
 

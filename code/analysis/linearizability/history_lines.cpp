@@ -1,4 +1,4 @@
-#include "linearizability/history_lines.h"
+#include "analysis/linearizability/history_lines.h"
 
 #include <algorithm>
 #include <array>
@@ -7,11 +7,11 @@
 #include <optional>
 #include <set>
 
-#include "core/ensure.h"
-#include "linearizability/txn_decoder.h"
-#include "text/byte_order_mark.h"
-#include "text/lines.h"
-#include "text/parse_integer.h"
+#include "analysis/linearizability/txn_decoder.h"
+#include "analysis/text/byte_order_mark.h"
+#include "analysis/text/lines.h"
+#include "analysis/text/parse_integer.h"
+#include "raft/core/ensure.h"
 
 namespace raft {
 namespace {

@@ -22,9 +22,9 @@
 #include <string_view>
 #include <vector>
 
-#include "linearizability/key_operation.h"
-#include "linearizability/txn_operation.h"
-#include "text/diagnostic.h"
+#include "analysis/linearizability/key_operation.h"
+#include "analysis/linearizability/txn_operation.h"
+#include "analysis/text/diagnostic.h"
 
 namespace raft {
 

@@ -1,13 +1,13 @@
-#include "linearizability/impossible_window.h"
+#include "analysis/linearizability/impossible_window.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "linearizability/key_footprint.h"
-#include "linearizability/key_value_model.h"
-#include "linearizability/linearization_search.h"
+#include "analysis/linearizability/key_footprint.h"
+#include "analysis/linearizability/key_value_model.h"
+#include "analysis/linearizability/linearization_search.h"
 
 namespace raft {
 namespace {

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "linearizability/key_operation.h"
+#include "analysis/linearizability/key_operation.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "linearizability/jepsen_history.h"
+#include "analysis/linearizability/jepsen_history.h"
 
 #include <fmt/format.h>
 
@@ -7,10 +7,10 @@
 #include <map>
 #include <utility>
 
-#include "linearizability/edn.h"
-#include "linearizability/txn_decoder.h"
-#include "text/in_quotes.h"
-#include "text/parse_integer.h"
+#include "analysis/linearizability/edn.h"
+#include "analysis/linearizability/txn_decoder.h"
+#include "analysis/text/in_quotes.h"
+#include "analysis/text/parse_integer.h"
 
 namespace raft {
 namespace {

@@ -13,7 +13,7 @@
 #include <optional>
 #include <string_view>
 
-#include "linearizability/history_file.h"
+#include "analysis/linearizability/history_file.h"
 
 namespace raft {
 

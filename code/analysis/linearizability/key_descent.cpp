@@ -1,4 +1,4 @@
-#include "linearizability/key_descent.h"
+#include "analysis/linearizability/key_descent.h"
 
 #include <algorithm>
 

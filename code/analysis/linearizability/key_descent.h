@@ -12,8 +12,8 @@
 #include <string_view>
 #include <vector>
 
-#include "linearizability/key_footprint.h"
-#include "linearizability/key_value_model.h"
+#include "analysis/linearizability/key_footprint.h"
+#include "analysis/linearizability/key_value_model.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "linearizability/key_footprint.h"
+#include "analysis/linearizability/key_footprint.h"
 
 #include <algorithm>
 #include <utility>

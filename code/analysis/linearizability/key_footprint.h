@@ -9,7 +9,7 @@
 #include <span>
 #include <vector>
 
-#include "linearizability/key_value_model.h"
+#include "analysis/linearizability/key_value_model.h"
 
 namespace raft {
 

@@ -1,8 +1,8 @@
-#include "linearizability/key_operation.h"
+#include "analysis/linearizability/key_operation.h"
 
 #include <array>
 
-#include "background/key_value_store.h"
+#include "raft/background/key_value_store.h"
 
 namespace raft {
 namespace {

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "clients/history.h"
+#include "raft/clients/history.h"
 
 namespace raft {
 

@@ -1,8 +1,8 @@
-#include "linearizability/key_value_model.h"
+#include "analysis/linearizability/key_value_model.h"
 
 #include <algorithm>
 
-#include "background/key_value_store.h"
+#include "raft/background/key_value_store.h"
 
 namespace raft {
 namespace {

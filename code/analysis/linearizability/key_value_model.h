@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "linearizability/key_operation.h"
+#include "analysis/linearizability/key_operation.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "linearizability/linearizability.h"
+#include "analysis/linearizability/linearizability.h"
 
 #include <fmt/format.h>
 

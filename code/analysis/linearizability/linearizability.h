@@ -14,10 +14,10 @@
 #include <string>
 #include <vector>
 
-#include "clients/history.h"
-#include "linearizability/impossible_window.h"
-#include "linearizability/key_operation.h"
-#include "linearizability/linearization_search.h"
+#include "analysis/linearizability/impossible_window.h"
+#include "analysis/linearizability/key_operation.h"
+#include "analysis/linearizability/linearization_search.h"
+#include "raft/clients/history.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "linearizability/linearization_search.h"
+#include "analysis/linearizability/linearization_search.h"
 
 #include <algorithm>
 #include <tuple>

@@ -24,10 +24,10 @@
 #include <span>
 #include <vector>
 
-#include "linearizability/configurations.h"
-#include "linearizability/key_descent.h"
-#include "linearizability/key_footprint.h"
-#include "linearizability/key_value_model.h"
+#include "analysis/linearizability/configurations.h"
+#include "analysis/linearizability/key_descent.h"
+#include "analysis/linearizability/key_footprint.h"
+#include "analysis/linearizability/key_value_model.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "linearizability/model_explanation.h"
+#include "analysis/linearizability/model_explanation.h"
 
 #include <fmt/format.h>
 
@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/ensure.h"
-#include "linearizability/model_search.h"
+#include "analysis/linearizability/model_search.h"
+#include "raft/core/ensure.h"
 
 namespace raft {
 namespace {

@@ -8,8 +8,8 @@
 #include <memory>
 #include <string>
 
-#include "linearizability/impossible_window.h"
-#include "linearizability/sequential_model.h"
+#include "analysis/linearizability/impossible_window.h"
+#include "analysis/linearizability/sequential_model.h"
 
 namespace raft {
 

@@ -1,10 +1,10 @@
-#include "linearizability/model_partitions.h"
+#include "analysis/linearizability/model_partitions.h"
 
 #include <algorithm>
 #include <numeric>
 #include <utility>
 
-#include "linearizability/model_search.h"
+#include "analysis/linearizability/model_search.h"
 
 namespace raft {
 namespace {

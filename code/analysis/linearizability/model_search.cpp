@@ -1,4 +1,4 @@
-#include "linearizability/model_search.h"
+#include "analysis/linearizability/model_search.h"
 
 #include <algorithm>
 #include <functional>
@@ -8,7 +8,7 @@
 #include <tuple>
 #include <utility>
 
-#include "core/ensure.h"
+#include "raft/core/ensure.h"
 
 namespace raft {
 namespace {

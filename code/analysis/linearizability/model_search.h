@@ -17,9 +17,9 @@
 #include <optional>
 #include <vector>
 
-#include "linearizability/configurations.h"
-#include "linearizability/linearization_search.h"
-#include "linearizability/sequential_model.h"
+#include "analysis/linearizability/configurations.h"
+#include "analysis/linearizability/linearization_search.h"
+#include "analysis/linearizability/sequential_model.h"
 
 namespace raft {
 

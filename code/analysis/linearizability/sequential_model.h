@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "linearizability/key_operation.h"
+#include "analysis/linearizability/key_operation.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "linearizability/txn_checker.h"
+#include "analysis/linearizability/txn_checker.h"
 
 #include <algorithm>
 #include <map>
@@ -6,10 +6,10 @@
 #include <string_view>
 #include <utility>
 
-#include "linearizability/model_explanation.h"
-#include "linearizability/model_partitions.h"
-#include "linearizability/txn_model.h"
-#include "linearizability/txn_shrink.h"
+#include "analysis/linearizability/model_explanation.h"
+#include "analysis/linearizability/model_partitions.h"
+#include "analysis/linearizability/txn_model.h"
+#include "analysis/linearizability/txn_shrink.h"
 
 namespace raft {
 namespace {

@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "linearizability/linearizability.h"
-#include "linearizability/txn_operation.h"
+#include "analysis/linearizability/linearizability.h"
+#include "analysis/linearizability/txn_operation.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "linearizability/txn_decoder.h"
+#include "analysis/linearizability/txn_decoder.h"
 
 #include <fmt/format.h>
 
@@ -6,9 +6,9 @@
 #include <initializer_list>
 #include <utility>
 
-#include "linearizability/history_lines.h"
-#include "text/in_quotes.h"
-#include "text/parse_integer.h"
+#include "analysis/linearizability/history_lines.h"
+#include "analysis/text/in_quotes.h"
+#include "analysis/text/parse_integer.h"
 
 namespace raft {
 namespace {

@@ -6,8 +6,8 @@
 
 #include <expected>
 
-#include "linearizability/edn.h"
-#include "linearizability/txn_operation.h"
+#include "analysis/linearizability/edn.h"
+#include "analysis/linearizability/txn_operation.h"
 
 namespace raft {
 

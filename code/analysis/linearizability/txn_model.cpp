@@ -1,4 +1,4 @@
-#include "linearizability/txn_model.h"
+#include "analysis/linearizability/txn_model.h"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include <compare>
 #include <utility>
 
-#include "linearizability/model_explanation.h"
+#include "analysis/linearizability/model_explanation.h"
 
 namespace raft {
 

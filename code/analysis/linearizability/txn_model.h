@@ -16,9 +16,9 @@
 #include <string_view>
 #include <vector>
 
-#include "linearizability/pair_table.h"
-#include "linearizability/sequential_model.h"
-#include "linearizability/txn_operation.h"
+#include "analysis/linearizability/pair_table.h"
+#include "analysis/linearizability/sequential_model.h"
+#include "analysis/linearizability/txn_operation.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "linearizability/txn_operation.h"
+#include "analysis/linearizability/txn_operation.h"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "linearizability/txn_shrink.h"
+#include "analysis/linearizability/txn_shrink.h"
 
 #include <algorithm>
 #include <limits>
@@ -7,8 +7,8 @@
 #include <string_view>
 #include <utility>
 
-#include "linearizability/model_search.h"
-#include "linearizability/txn_model.h"
+#include "analysis/linearizability/model_search.h"
+#include "analysis/linearizability/txn_model.h"
 
 namespace raft {
 namespace {

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "linearizability/txn_operation.h"
+#include "analysis/linearizability/txn_operation.h"
 
 namespace raft {
 

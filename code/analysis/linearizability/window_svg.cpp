@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
-#include "linearizability/window_timeline.h"
-#include "rendering/svg.h"
-#include "rendering/svg_elements.h"
-#include "rendering/text_width.h"
-#include "text/readable.h"
+#include "analysis/linearizability/window_timeline.h"
+#include "analysis/rendering/svg.h"
+#include "analysis/rendering/svg_elements.h"
+#include "analysis/rendering/text_width.h"
+#include "analysis/text/readable.h"
 
 namespace raft {
 namespace {

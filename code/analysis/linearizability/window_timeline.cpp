@@ -1,10 +1,10 @@
-#include "linearizability/window_timeline.h"
+#include "analysis/linearizability/window_timeline.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "text/readable.h"
+#include "analysis/text/readable.h"
 
 namespace raft {
 namespace {

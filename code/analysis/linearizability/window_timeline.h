@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "linearizability/linearizability.h"
+#include "analysis/linearizability/linearizability.h"
 
 namespace raft {
 

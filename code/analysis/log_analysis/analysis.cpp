@@ -1,10 +1,10 @@
-#include "log_analysis/analysis.h"
+#include "analysis/log_analysis/analysis.h"
 
 #include <fmt/format.h>
 
-#include "log_analysis/blocked_election.h"
-#include "log_analysis/nearest.h"
-#include "log_analysis/properties.h"
+#include "analysis/log_analysis/blocked_election.h"
+#include "analysis/log_analysis/nearest.h"
+#include "analysis/log_analysis/properties.h"
 
 namespace raft::log_analysis {
 namespace {

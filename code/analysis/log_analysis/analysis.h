@@ -7,11 +7,11 @@
 #include <string>
 #include <vector>
 
-#include "log_analysis/drawing.h"
-#include "log_analysis/future.h"
-#include "log_analysis/in_flight.h"
-#include "log_analysis/search.h"
-#include "log_analysis/wording.h"
+#include "analysis/log_analysis/drawing.h"
+#include "analysis/log_analysis/future.h"
+#include "analysis/log_analysis/in_flight.h"
+#include "analysis/log_analysis/search.h"
+#include "analysis/log_analysis/wording.h"
 
 namespace raft::log_analysis {
 

@@ -1,4 +1,4 @@
-#include "log_analysis/blocked_election.h"
+#include "analysis/log_analysis/blocked_election.h"
 
 #include <fmt/format.h>
 

@@ -5,8 +5,8 @@
 
 #include <vector>
 
-#include "log_analysis/drawing.h"
-#include "log_analysis/wording.h"
+#include "analysis/log_analysis/drawing.h"
+#include "analysis/log_analysis/wording.h"
 
 namespace raft::log_analysis {
 

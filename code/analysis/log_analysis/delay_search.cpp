@@ -6,7 +6,7 @@
 // may have after the drawing. Once the latest leader is elected, everything else is a future with
 // nothing in flight, which future.cpp decides.
 
-#include "log_analysis/delay_search.h"
+#include "analysis/log_analysis/delay_search.h"
 
 #include <array>
 #include <bit>
@@ -14,9 +14,9 @@
 #include <unordered_map>
 #include <unordered_set>
 
-#include "log_analysis/future.h"
-#include "log_analysis/goals.h"
-#include "log_analysis/search.h"
+#include "analysis/log_analysis/future.h"
+#include "analysis/log_analysis/goals.h"
+#include "analysis/log_analysis/search.h"
 
 namespace raft::log_analysis {
 namespace {

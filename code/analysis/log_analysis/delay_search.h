@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "log_analysis/drawing.h"
-#include "log_analysis/in_flight.h"
+#include "analysis/log_analysis/drawing.h"
+#include "analysis/log_analysis/in_flight.h"
 
 namespace raft::log_analysis {
 

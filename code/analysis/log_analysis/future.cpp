@@ -9,7 +9,7 @@
 // - If two have different bases, they can convert all opponents but one. The first overwrites the
 //   logs that have the second's base, and then the second converts them.
 
-#include "log_analysis/future.h"
+#include "analysis/log_analysis/future.h"
 
 #include <numeric>
 

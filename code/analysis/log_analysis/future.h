@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "log_analysis/drawing.h"
+#include "analysis/log_analysis/drawing.h"
 
 namespace raft::log_analysis {
 

@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "log_analysis/log_tree.h"
+#include "analysis/log_analysis/log_tree.h"
 
 namespace raft::log_analysis {
 

@@ -2,11 +2,11 @@
 // drawings leave no room for one. For the rest, each choice of lagging servers must be ruled out,
 // first with few elections checked and then with more, unless a run turns up that loses the entry.
 
-#include "log_analysis/in_flight.h"
+#include "analysis/log_analysis/in_flight.h"
 
 #include <bit>
 
-#include "log_analysis/delay_search.h"
+#include "analysis/log_analysis/delay_search.h"
 
 namespace raft::log_analysis {
 namespace {

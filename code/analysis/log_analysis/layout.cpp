@@ -1,4 +1,4 @@
-#include "log_analysis/layout.h"
+#include "analysis/log_analysis/layout.h"
 
 #include <fmt/format.h>
 

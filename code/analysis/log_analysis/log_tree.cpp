@@ -1,4 +1,4 @@
-#include "log_analysis/log_tree.h"
+#include "analysis/log_analysis/log_tree.h"
 
 #include <algorithm>
 

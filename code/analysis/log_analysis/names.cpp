@@ -1,4 +1,4 @@
-#include "log_analysis/names.h"
+#include "analysis/log_analysis/names.h"
 
 #include <fmt/format.h>
 
@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "log_analysis/drawing.h"
+#include "analysis/log_analysis/drawing.h"
 
 namespace raft::log_analysis {
 namespace {

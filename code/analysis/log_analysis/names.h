@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "log_analysis/rows.h"
+#include "analysis/log_analysis/rows.h"
 
 namespace raft::log_analysis {
 

@@ -1,9 +1,9 @@
-#include "log_analysis/nearest.h"
+#include "analysis/log_analysis/nearest.h"
 
 #include <set>
 #include <tuple>
 
-#include "log_analysis/search.h"
+#include "analysis/log_analysis/search.h"
 
 namespace raft::log_analysis {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "log_analysis/drawing.h"
+#include "analysis/log_analysis/drawing.h"
 
 namespace raft::log_analysis {
 

@@ -1,12 +1,12 @@
-#include "log_analysis/parser.h"
+#include "analysis/log_analysis/parser.h"
 
 #include <fmt/format.h>
 
 #include <utility>
 
-#include "log_analysis/layout.h"
-#include "log_analysis/names.h"
-#include "log_analysis/rows.h"
+#include "analysis/log_analysis/layout.h"
+#include "analysis/log_analysis/names.h"
+#include "analysis/log_analysis/rows.h"
 
 namespace raft::log_analysis {
 namespace {

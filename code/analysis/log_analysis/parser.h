@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "log_analysis/drawing.h"
+#include "analysis/log_analysis/drawing.h"
 
 namespace raft::log_analysis {
 

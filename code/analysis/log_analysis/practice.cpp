@@ -1,10 +1,10 @@
-#include "log_analysis/practice.h"
+#include "analysis/log_analysis/practice.h"
 
 #include <fmt/format.h>
 
-#include "log_analysis/blocked_election.h"
-#include "log_analysis/properties.h"
-#include "log_analysis/report.h"
+#include "analysis/log_analysis/blocked_election.h"
+#include "analysis/log_analysis/properties.h"
+#include "analysis/log_analysis/report.h"
 
 namespace raft::log_analysis {
 namespace {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "log_analysis/drawing.h"
+#include "analysis/log_analysis/drawing.h"
 
 namespace raft::log_analysis {
 

@@ -1,4 +1,4 @@
-#include "log_analysis/properties.h"
+#include "analysis/log_analysis/properties.h"
 
 #include <fmt/format.h>
 

@@ -4,8 +4,8 @@
 
 #include <optional>
 
-#include "log_analysis/drawing.h"
-#include "log_analysis/wording.h"
+#include "analysis/log_analysis/drawing.h"
+#include "analysis/log_analysis/wording.h"
 
 namespace raft::log_analysis {
 

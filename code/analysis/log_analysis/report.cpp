@@ -1,4 +1,4 @@
-#include "log_analysis/report.h"
+#include "analysis/log_analysis/report.h"
 
 #include <fmt/format.h>
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "log_analysis/analysis.h"
+#include "analysis/log_analysis/analysis.h"
 
 namespace raft::log_analysis {
 

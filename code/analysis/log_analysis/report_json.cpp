@@ -1,7 +1,7 @@
 #include <nlohmann/json.hpp>
 
-#include "log_analysis/report.h"
-#include "log_analysis/scenario.h"
+#include "analysis/log_analysis/report.h"
+#include "analysis/log_analysis/scenario.h"
 
 namespace raft::log_analysis {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "log_analysis/report.h"
+#include "analysis/log_analysis/report.h"
 
 namespace raft::log_analysis {
 namespace {

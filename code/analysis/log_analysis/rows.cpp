@@ -1,4 +1,4 @@
-#include "log_analysis/rows.h"
+#include "analysis/log_analysis/rows.h"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include <charconv>
 #include <utility>
 
-#include "text/utf8.h"
+#include "analysis/text/utf8.h"
 
 namespace raft::log_analysis {
 namespace {

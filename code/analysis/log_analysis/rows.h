@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "log_analysis/tokens.h"
+#include "analysis/log_analysis/tokens.h"
 
 namespace raft::log_analysis {
 

@@ -1,10 +1,10 @@
-#include "log_analysis/scenario.h"
+#include "analysis/log_analysis/scenario.h"
 
 #include <fmt/format.h>
 
 #include <map>
 
-#include "log_analysis/wording.h"
+#include "analysis/log_analysis/wording.h"
 
 namespace raft::log_analysis {
 namespace {

@@ -5,12 +5,12 @@
 // A term without a drawn entry may have had a *hidden leader*. That one can matter: it can deliver
 // old entries late, or overwrite a log and so make it less up-to-date.
 
-#include "log_analysis/search.h"
+#include "analysis/log_analysis/search.h"
 
 #include <bit>
 #include <unordered_set>
 
-#include "log_analysis/goals.h"
+#include "analysis/log_analysis/goals.h"
 
 namespace raft::log_analysis {
 namespace {

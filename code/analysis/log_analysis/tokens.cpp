@@ -1,11 +1,11 @@
-#include "log_analysis/tokens.h"
+#include "analysis/log_analysis/tokens.h"
 
 #include <algorithm>
 #include <array>
 #include <utility>
 
-#include "text/typography.h"
-#include "text/utf8.h"
+#include "analysis/text/typography.h"
+#include "analysis/text/utf8.h"
 
 namespace raft::log_analysis {
 namespace {

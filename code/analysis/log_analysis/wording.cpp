@@ -1,4 +1,4 @@
-#include "log_analysis/wording.h"
+#include "analysis/log_analysis/wording.h"
 
 #include <fmt/format.h>
 

@@ -1,12 +1,12 @@
-#include "rendering/annotated.h"
+#include "analysis/rendering/annotated.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "rendering/short_words.h"
-#include "rendering/words.h"
-#include "trace/json_lines.h"
-#include "trace/replay.h"
+#include "analysis/rendering/short_words.h"
+#include "analysis/rendering/words.h"
+#include "analysis/trace/json_lines.h"
+#include "analysis/trace/replay.h"
 
 namespace raft {
 namespace {

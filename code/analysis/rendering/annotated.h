@@ -1,6 +1,6 @@
 #pragma once
 /// @file
-/// An annotated trace, for those who draw it in another language than C++ (code/drawing/).
+/// An annotated trace, for those who draw it in another language than C++ (code/web/drawing/).
 /// It is JSON Lines as in trace/json_lines.h, and every reader of those can read it; but each
 /// event also carries what our renderers would say of it, so that no sentence is written twice:
 ///
@@ -15,7 +15,7 @@
 #include <cstddef>
 #include <string>
 
-#include "trace/event.h"
+#include "analysis/trace/event.h"
 
 namespace raft {
 

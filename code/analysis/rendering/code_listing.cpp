@@ -1,10 +1,10 @@
-#include "rendering/code_listing.h"
+#include "analysis/rendering/code_listing.h"
 
 #include <cstddef>
 #include <cstdint>
 
-#include "text/lines.h"
-#include "text/readable.h"
+#include "analysis/text/lines.h"
+#include "analysis/text/readable.h"
 
 namespace raft {
 namespace {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "trace/code_path.h"
+#include "analysis/trace/code_path.h"
 
 namespace raft {
 

@@ -1,8 +1,8 @@
-#include "rendering/detail.h"
+#include "analysis/rendering/detail.h"
 
 #include <variant>
 
-#include "trace/cases.h"
+#include "analysis/trace/cases.h"
 
 namespace raft {
 namespace {

@@ -1,4 +1,4 @@
-#include "rendering/links.h"
+#include "analysis/rendering/links.h"
 
 #include <algorithm>
 #include <vector>

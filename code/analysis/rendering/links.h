@@ -6,7 +6,7 @@
 #include <span>
 #include <string>
 
-#include "rendering/steps.h"
+#include "analysis/rendering/steps.h"
 
 namespace raft {
 

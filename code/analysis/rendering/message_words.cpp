@@ -1,8 +1,8 @@
-#include "rendering/message_words.h"
+#include "analysis/rendering/message_words.h"
 
-#include "node/gate.h"
-#include "rendering/words.h"
-#include "text/counted.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/counted.h"
+#include "raft/node/gate.h"
 
 namespace raft {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "node/messages.h"
+#include "raft/node/messages.h"
 
 namespace raft {
 

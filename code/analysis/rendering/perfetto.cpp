@@ -1,15 +1,15 @@
-#include "rendering/perfetto.h"
+#include "analysis/rendering/perfetto.h"
 
 #include <map>
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "rendering/steps.h"
-#include "rendering/words.h"
-#include "text/readable.h"
-#include "trace/cases.h"
-#include "trace/message_kind.h"
-#include "trace/replay.h"
+#include "analysis/rendering/steps.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/readable.h"
+#include "analysis/trace/cases.h"
+#include "analysis/trace/message_kind.h"
+#include "analysis/trace/replay.h"
 
 namespace raft {
 namespace {

@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "trace/event.h"
+#include "analysis/trace/event.h"
 
 namespace raft {
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "rendering/short_words.h"
+#include "analysis/rendering/short_words.h"
 
 namespace raft {
 

@@ -1,11 +1,11 @@
-#include "rendering/shiviz.h"
+#include "analysis/rendering/shiviz.h"
 
 #include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
 
-#include "rendering/steps.h"
-#include "rendering/words.h"
+#include "analysis/rendering/steps.h"
+#include "analysis/rendering/words.h"
 
 namespace raft {
 namespace {

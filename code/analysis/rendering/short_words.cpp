@@ -1,9 +1,9 @@
-#include "rendering/short_words.h"
+#include "analysis/rendering/short_words.h"
 
-#include "rendering/message_words.h"
-#include "rendering/words.h"
-#include "text/readable.h"
-#include "trace/cases.h"
+#include "analysis/rendering/message_words.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/readable.h"
+#include "analysis/trace/cases.h"
 
 namespace raft {
 namespace {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "rendering/steps.h"
+#include "analysis/rendering/steps.h"
 
 namespace raft {
 

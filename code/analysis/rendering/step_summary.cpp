@@ -1,4 +1,4 @@
-#include "rendering/step_summary.h"
+#include "analysis/rendering/step_summary.h"
 
 #include <array>
 #include <string_view>

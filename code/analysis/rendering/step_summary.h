@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "rendering/code_listing.h"
-#include "trace/recorded_step.h"
+#include "analysis/rendering/code_listing.h"
+#include "analysis/trace/recorded_step.h"
 
 namespace raft {
 

@@ -1,12 +1,12 @@
-#include "rendering/steps.h"
+#include "analysis/rendering/steps.h"
 
 #include <algorithm>
 #include <map>
 #include <utility>
 
-#include "rendering/words.h"
-#include "trace/cases.h"
-#include "trace/message_kind.h"
+#include "analysis/rendering/words.h"
+#include "analysis/trace/cases.h"
+#include "analysis/trace/message_kind.h"
 
 namespace raft {
 namespace {

@@ -11,8 +11,8 @@
 #include <span>
 #include <vector>
 
-#include "rendering/detail.h"
-#include "trace/flights.h"
+#include "analysis/rendering/detail.h"
+#include "analysis/trace/flights.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "rendering/steps_json.h"
+#include "analysis/rendering/steps_json.h"
 
 #include <fmt/format.h>
 
@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "rendering/step_summary.h"
+#include "analysis/rendering/step_summary.h"
 
 namespace raft {
 namespace {

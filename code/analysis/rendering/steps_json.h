@@ -22,7 +22,7 @@
 #include <span>
 #include <string>
 
-#include "trace/event.h"
+#include "analysis/trace/event.h"
 
 namespace raft {
 

@@ -1,12 +1,12 @@
-#include "rendering/svg.h"
+#include "analysis/rendering/svg.h"
 
 #include <algorithm>
 
-#include "rendering/svg_elements.h"
-#include "rendering/svg_layout.h"
-#include "rendering/text_width.h"
-#include "rendering/words.h"
-#include "text/readable.h"
+#include "analysis/rendering/svg_elements.h"
+#include "analysis/rendering/svg_layout.h"
+#include "analysis/rendering/text_width.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/readable.h"
 
 namespace raft {
 namespace {

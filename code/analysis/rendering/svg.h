@@ -8,9 +8,9 @@
 #include <string>
 #include <string_view>
 
-#include "rendering/detail.h"
-#include "rendering/picture.h"
-#include "trace/event.h"
+#include "analysis/rendering/detail.h"
+#include "analysis/rendering/picture.h"
+#include "analysis/trace/event.h"
 
 namespace raft {
 

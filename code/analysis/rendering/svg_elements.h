@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "rendering/picture.h"
-#include "text/as_xml.h"
+#include "analysis/rendering/picture.h"
+#include "analysis/text/as_xml.h"
 
 namespace raft::svg_element {
 

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "rendering/svg_layout.h"
-#include "rendering/text_width.h"
+#include "analysis/rendering/svg_layout.h"
+#include "analysis/rendering/text_width.h"
 
 namespace raft {
 namespace {

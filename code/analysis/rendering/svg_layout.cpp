@@ -1,15 +1,15 @@
-#include "rendering/svg_layout.h"
+#include "analysis/rendering/svg_layout.h"
 
 #include <algorithm>
 #include <map>
 #include <utility>
 
-#include "rendering/links.h"
-#include "rendering/text_width.h"
-#include "rendering/words.h"
-#include "text/readable.h"
-#include "trace/cases.h"
-#include "trace/message_kind.h"
+#include "analysis/rendering/links.h"
+#include "analysis/rendering/text_width.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/readable.h"
+#include "analysis/trace/cases.h"
+#include "analysis/trace/message_kind.h"
 
 namespace raft {
 namespace {

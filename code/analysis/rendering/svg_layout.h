@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "rendering/detail.h"
-#include "rendering/picture.h"
-#include "trace/replay.h"
+#include "analysis/rendering/detail.h"
+#include "analysis/rendering/picture.h"
+#include "analysis/trace/replay.h"
 
 namespace raft {
 

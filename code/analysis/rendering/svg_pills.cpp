@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "rendering/svg_layout.h"
-#include "rendering/text_width.h"
-#include "text/readable.h"
+#include "analysis/rendering/svg_layout.h"
+#include "analysis/rendering/text_width.h"
+#include "analysis/text/readable.h"
 
 namespace raft {
 

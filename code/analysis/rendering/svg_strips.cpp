@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
-#include "rendering/svg_layout.h"
-#include "rendering/text_width.h"
-#include "rendering/words.h"
-#include "text/readable.h"
+#include "analysis/rendering/svg_layout.h"
+#include "analysis/rendering/text_width.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/readable.h"
 
 namespace raft {
 namespace {

@@ -1,7 +1,7 @@
 /// @file
 /// The style sheet of the pictures (rendering/svg.h): their colours, by day and by night.
 
-#include "rendering/svg.h"
+#include "analysis/rendering/svg.h"
 
 namespace raft {
 namespace {

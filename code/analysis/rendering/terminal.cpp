@@ -1,17 +1,17 @@
-#include "rendering/terminal.h"
+#include "analysis/rendering/terminal.h"
 
 #include <algorithm>
 #include <array>
 #include <map>
 #include <utility>
 
-#include "rendering/short_words.h"
-#include "rendering/terminal_legend.h"
-#include "rendering/words.h"
-#include "text/counted.h"
-#include "text/readable.h"
-#include "trace/cases.h"
-#include "trace/replay.h"
+#include "analysis/rendering/short_words.h"
+#include "analysis/rendering/terminal_legend.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/counted.h"
+#include "analysis/text/readable.h"
+#include "analysis/trace/cases.h"
+#include "analysis/trace/replay.h"
 
 namespace raft {
 namespace {

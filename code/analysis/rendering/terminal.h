@@ -10,8 +10,8 @@
 #include <cstddef>
 #include <string>
 
-#include "rendering/detail.h"
-#include "trace/event.h"
+#include "analysis/rendering/detail.h"
+#include "analysis/trace/event.h"
 
 namespace raft {
 

@@ -1,10 +1,10 @@
-#include "rendering/terminal_legend.h"
+#include "analysis/rendering/terminal_legend.h"
 
 #include <string_view>
 #include <variant>
 
-#include "rendering/words.h"
-#include "text/readable.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/readable.h"
 
 namespace raft {
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "rendering/short_words.h"
-#include "trace/replay.h"
+#include "analysis/rendering/short_words.h"
+#include "analysis/trace/replay.h"
 
 namespace raft {
 

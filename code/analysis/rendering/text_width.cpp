@@ -1,4 +1,4 @@
-#include "rendering/text_width.h"
+#include "analysis/rendering/text_width.h"
 
 namespace raft {
 namespace {

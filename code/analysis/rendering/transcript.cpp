@@ -1,13 +1,13 @@
-#include "rendering/transcript.h"
+#include "analysis/rendering/transcript.h"
 
 #include <map>
 #include <vector>
 
-#include "rendering/steps.h"
-#include "rendering/words.h"
-#include "text/counted.h"
-#include "text/readable.h"
-#include "trace/cases.h"
+#include "analysis/rendering/steps.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/counted.h"
+#include "analysis/text/readable.h"
+#include "analysis/trace/cases.h"
 
 namespace raft {
 namespace {

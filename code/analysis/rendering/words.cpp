@@ -1,14 +1,14 @@
-#include "rendering/words.h"
+#include "analysis/rendering/words.h"
 
 #include <algorithm>
 #include <string>
 
-#include "rendering/message_words.h"
-#include "text/in_quotes.h"
-#include "text/readable.h"
-#include "text/typography.h"
-#include "trace/cases.h"
-#include "trace/message_kind.h"
+#include "analysis/rendering/message_words.h"
+#include "analysis/text/in_quotes.h"
+#include "analysis/text/readable.h"
+#include "analysis/text/typography.h"
+#include "analysis/trace/cases.h"
+#include "analysis/trace/message_kind.h"
 
 namespace raft {
 namespace {

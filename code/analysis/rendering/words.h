@@ -13,7 +13,7 @@
 #include <string>
 #include <string_view>
 
-#include "trace/flights.h"
+#include "analysis/trace/flights.h"
 
 namespace raft {
 

@@ -1,11 +1,11 @@
-#include "text/diagnostic.h"
+#include "analysis/text/diagnostic.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <string_view>
 
-#include "text/utf8.h"
+#include "analysis/text/utf8.h"
 
 namespace raft {
 namespace {

@@ -1,8 +1,8 @@
-#include "text/in_quotes.h"
+#include "analysis/text/in_quotes.h"
 
 #include <algorithm>
 
-#include "text/utf8.h"
+#include "analysis/text/utf8.h"
 
 namespace raft {
 

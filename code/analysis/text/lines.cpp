@@ -1,4 +1,4 @@
-#include "text/lines.h"
+#include "analysis/text/lines.h"
 
 #include <algorithm>
 

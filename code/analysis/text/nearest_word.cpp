@@ -1,4 +1,4 @@
-#include "text/nearest_word.h"
+#include "analysis/text/nearest_word.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,8 +1,8 @@
-#include "text/readable.h"
+#include "analysis/text/readable.h"
 
 #include <algorithm>
 
-#include "text/utf8.h"
+#include "analysis/text/utf8.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "trace/code_path.h"
+#include "analysis/trace/code_path.h"
 
 namespace raft {
 

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "trace/marks.h"
+#include "analysis/trace/marks.h"
 
 namespace raft {
 

@@ -13,17 +13,17 @@
 #include <variant>
 #include <vector>
 
-#include "background/vector_clock.h"
-#include "clients/read_request.h"
-#include "core/log.h"
-#include "core/server_set.h"
-#include "core/snapshot.h"
-#include "core/vocabulary.h"
-#include "membership/configuration.h"
-#include "node/any_message.h"
-#include "node/effects.h"
-#include "node/events.h"
-#include "trace/node_name.h"
+#include "analysis/trace/node_name.h"
+#include "analysis/trace/vector_clock.h"
+#include "raft/clients/read_request.h"
+#include "raft/core/log.h"
+#include "raft/core/server_set.h"
+#include "raft/core/snapshot.h"
+#include "raft/core/vocabulary.h"
+#include "raft/membership/configuration.h"
+#include "raft/node/any_message.h"
+#include "raft/node/effects.h"
+#include "raft/node/events.h"
 
 namespace raft {
 

@@ -1,6 +1,6 @@
-#include "trace/flights.h"
+#include "analysis/trace/flights.h"
 
-#include "trace/cases.h"
+#include "analysis/trace/cases.h"
 
 namespace raft {
 

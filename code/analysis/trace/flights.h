@@ -5,7 +5,7 @@
 #include <map>
 #include <variant>
 
-#include "trace/event.h"
+#include "analysis/trace/event.h"
 
 namespace raft {
 

@@ -11,7 +11,7 @@
 #include <type_traits>
 #include <variant>
 
-#include "trace/event.h"
+#include "analysis/trace/event.h"
 
 namespace raft::json {
 

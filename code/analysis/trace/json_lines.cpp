@@ -1,11 +1,11 @@
-#include "trace/json_lines.h"
+#include "analysis/trace/json_lines.h"
 
 #include <nlohmann/json.hpp>
 
-#include "node/message_fields.h"
-#include "text/utf8.h"
-#include "trace/json_fields.h"
-#include "trace/message_kind.h"
+#include "analysis/text/utf8.h"
+#include "analysis/trace/json_fields.h"
+#include "analysis/trace/message_kind.h"
+#include "raft/node/message_fields.h"
 
 namespace raft {
 namespace {

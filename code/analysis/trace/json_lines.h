@@ -13,8 +13,8 @@
 #include <string>
 #include <string_view>
 
-#include "text/diagnostic.h"
-#include "trace/event.h"
+#include "analysis/text/diagnostic.h"
+#include "analysis/trace/event.h"
 
 namespace raft {
 

@@ -8,14 +8,14 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "node/message_fields.h"
-#include "text/lines.h"
-#include "text/readable.h"
-#include "trace/cases.h"
-#include "trace/json_fields.h"
-#include "trace/json_lines.h"
-#include "trace/message_kind.h"
-#include "trace/server_name.h"
+#include "analysis/text/lines.h"
+#include "analysis/text/readable.h"
+#include "analysis/trace/cases.h"
+#include "analysis/trace/json_fields.h"
+#include "analysis/trace/json_lines.h"
+#include "analysis/trace/message_kind.h"
+#include "analysis/trace/server_name.h"
+#include "raft/node/message_fields.h"
 
 namespace raft {
 namespace {

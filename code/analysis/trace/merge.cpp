@@ -1,4 +1,4 @@
-#include "trace/merge.h"
+#include "analysis/trace/merge.h"
 
 #include <algorithm>
 #include <array>
@@ -14,9 +14,9 @@
 #include <variant>
 #include <vector>
 
-#include "background/vector_clock.h"
-#include "trace/cases.h"
-#include "trace/replay.h"
+#include "analysis/trace/cases.h"
+#include "analysis/trace/replay.h"
+#include "analysis/trace/vector_clock.h"
 
 namespace raft {
 namespace {

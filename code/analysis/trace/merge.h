@@ -6,7 +6,7 @@
 
 #include <vector>
 
-#include "trace/event.h"
+#include "analysis/trace/event.h"
 
 namespace raft {
 

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <variant>
 
-#include "node/any_message.h"
+#include "raft/node/any_message.h"
 
 namespace raft {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "trace/code_path.h"
-#include "trace/event.h"
+#include "analysis/trace/code_path.h"
+#include "analysis/trace/event.h"
 
 namespace raft {
 

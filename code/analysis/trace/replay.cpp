@@ -1,10 +1,10 @@
-#include "trace/replay.h"
+#include "analysis/trace/replay.h"
 
 #include <algorithm>
 #include <span>
 #include <utility>
 
-#include "trace/cases.h"
+#include "analysis/trace/cases.h"
 
 namespace raft {
 namespace {

@@ -7,8 +7,8 @@
 #include <array>
 #include <optional>
 
-#include "core/log.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "raft/core/log.h"
 
 namespace raft {
 

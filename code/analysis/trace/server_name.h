@@ -6,7 +6,7 @@
 #include <optional>
 #include <string_view>
 
-#include "core/vocabulary.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

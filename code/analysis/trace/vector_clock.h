@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/ensure.h"
-#include "core/vocabulary.h"
+#include "raft/core/ensure.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

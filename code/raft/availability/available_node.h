@@ -2,15 +2,15 @@
 /// @file
 /// Chapter 10's node: what keeps a correct Raft at work.
 
-#include "availability/check_quorum.h"
-#include "availability/flow_control.h"
-#include "availability/known_voters.h"
-#include "availability/leadership_transfer.h"
-#include "availability/parallel_write.h"
-#include "availability/pre_vote.h"
-#include "availability/stickiness.h"
-#include "availability/uncommitted_limit.h"
-#include "clients/reading_node.h"
+#include "raft/availability/check_quorum.h"
+#include "raft/availability/flow_control.h"
+#include "raft/availability/known_voters.h"
+#include "raft/availability/leadership_transfer.h"
+#include "raft/availability/parallel_write.h"
+#include "raft/availability/pre_vote.h"
+#include "raft/availability/stickiness.h"
+#include "raft/availability/uncommitted_limit.h"
+#include "raft/clients/reading_node.h"
 
 namespace raft {
 

@@ -13,13 +13,13 @@
 #include <optional>
 #include <tuple>
 
-#include "availability/parallel_write.h"
-#include "core/server_set.h"
-#include "election/election.h"
-#include "node/events.h"
-#include "node/part.h"
-#include "node/setup.h"
-#include "replication/replication.h"
+#include "raft/availability/parallel_write.h"
+#include "raft/core/server_set.h"
+#include "raft/election/election.h"
+#include "raft/node/events.h"
+#include "raft/node/part.h"
+#include "raft/node/setup.h"
+#include "raft/replication/replication.h"
 
 namespace raft {
 

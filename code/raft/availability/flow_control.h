@@ -13,11 +13,11 @@
 #include <utility>
 #include <vector>
 
-#include "availability/window.h"
-#include "node/events.h"
-#include "node/part.h"
-#include "node/setup.h"
-#include "replication/replication.h"
+#include "raft/availability/window.h"
+#include "raft/node/events.h"
+#include "raft/node/part.h"
+#include "raft/node/setup.h"
+#include "raft/replication/replication.h"
 
 namespace raft {
 

@@ -2,8 +2,8 @@
 /// @file
 /// The inputs that chapter 10 adds to a node.
 
-#include "core/vocabulary.h"
-#include "node/input.h"
+#include "raft/core/vocabulary.h"
+#include "raft/node/input.h"
 
 namespace raft {
 

@@ -8,13 +8,13 @@
 #include <span>
 #include <tuple>
 
-#include "core/log.h"
-#include "membership/configuration.h"
-#include "membership/membership.h"
-#include "node/events.h"
-#include "node/part.h"
-#include "node/setup.h"
-#include "replication/replication.h"
+#include "raft/core/log.h"
+#include "raft/membership/configuration.h"
+#include "raft/membership/membership.h"
+#include "raft/node/events.h"
+#include "raft/node/part.h"
+#include "raft/node/setup.h"
+#include "raft/replication/replication.h"
 
 namespace raft {
 

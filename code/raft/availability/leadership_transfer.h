@@ -7,14 +7,14 @@
 #include <optional>
 #include <tuple>
 
-#include "availability/inputs.h"
-#include "clients/reads.h"
-#include "election/election.h"
-#include "membership/membership.h"
-#include "node/events.h"
-#include "node/part.h"
-#include "node/setup.h"
-#include "replication/replication.h"
+#include "raft/availability/inputs.h"
+#include "raft/clients/reads.h"
+#include "raft/election/election.h"
+#include "raft/membership/membership.h"
+#include "raft/node/events.h"
+#include "raft/node/part.h"
+#include "raft/node/setup.h"
+#include "raft/replication/replication.h"
 
 namespace raft {
 

@@ -11,10 +11,10 @@
 #include <tuple>
 #include <type_traits>
 
-#include "election/election.h"
-#include "node/events.h"
-#include "node/part.h"
-#include "node/setup.h"
+#include "raft/election/election.h"
+#include "raft/node/events.h"
+#include "raft/node/part.h"
+#include "raft/node/setup.h"
 
 namespace raft {
 

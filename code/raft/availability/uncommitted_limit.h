@@ -6,11 +6,11 @@
 #include <cstdint>
 #include <tuple>
 
-#include "compaction/log_bytes.h"
-#include "node/events.h"
-#include "node/part.h"
-#include "node/setup.h"
-#include "replication/replication.h"
+#include "raft/compaction/log_bytes.h"
+#include "raft/node/events.h"
+#include "raft/node/part.h"
+#include "raft/node/setup.h"
+#include "raft/replication/replication.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "background/key_value_image.h"
+#include "raft/background/key_value_image.h"
 
 namespace raft {
 

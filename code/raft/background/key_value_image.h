@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
-#include "background/key_value_store.h"
-#include "core/state_image.h"
+#include "raft/background/key_value_store.h"
+#include "raft/core/state_image.h"
 
 namespace raft {
 

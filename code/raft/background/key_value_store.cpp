@@ -1,4 +1,4 @@
-#include "background/key_value_store.h"
+#include "raft/background/key_value_store.h"
 
 #include <algorithm>
 #include <charconv>

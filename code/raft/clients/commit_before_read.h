@@ -6,7 +6,7 @@
 
 #include <tuple>
 
-#include "clients/reads.h"
+#include "raft/clients/reads.h"
 
 namespace raft {
 

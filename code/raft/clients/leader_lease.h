@@ -11,8 +11,8 @@
 #include <cstdint>
 #include <tuple>
 
-#include "clients/reads.h"
-#include "clients/verify_before_read.h"
+#include "raft/clients/reads.h"
+#include "raft/clients/verify_before_read.h"
 
 namespace raft {
 

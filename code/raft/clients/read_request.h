@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "node/input.h"
+#include "raft/node/input.h"
 
 namespace raft {
 

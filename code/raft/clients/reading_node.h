@@ -2,11 +2,11 @@
 /// @file
 /// Chapter 9's node: reads cost it no entry in the log.
 
-#include "clients/commit_before_read.h"
-#include "clients/leader_lease.h"
-#include "clients/reads.h"
-#include "clients/verify_before_read.h"
-#include "compaction/compacting_node.h"
+#include "raft/clients/commit_before_read.h"
+#include "raft/clients/leader_lease.h"
+#include "raft/clients/reads.h"
+#include "raft/clients/verify_before_read.h"
+#include "raft/compaction/compacting_node.h"
 
 namespace raft {
 

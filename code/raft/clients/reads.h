@@ -15,15 +15,15 @@
 #include <tuple>
 #include <vector>
 
-#include "clients/read_request.h"
-#include "core/log.h"
-#include "core/random.h"
-#include "election/election.h"
-#include "node/events.h"
-#include "node/input.h"
-#include "node/part.h"
-#include "node/setup.h"
-#include "replication/replication.h"
+#include "raft/clients/read_request.h"
+#include "raft/core/log.h"
+#include "raft/core/random.h"
+#include "raft/election/election.h"
+#include "raft/node/events.h"
+#include "raft/node/input.h"
+#include "raft/node/part.h"
+#include "raft/node/setup.h"
+#include "raft/replication/replication.h"
 
 namespace raft {
 

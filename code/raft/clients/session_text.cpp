@@ -1,10 +1,10 @@
-#include "clients/session_text.h"
+#include "raft/clients/session_text.h"
 
 #include <charconv>
 #include <cstddef>
 #include <system_error>
 
-#include "core/ensure.h"
+#include "raft/core/ensure.h"
 
 namespace raft {
 namespace {

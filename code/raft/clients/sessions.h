@@ -19,9 +19,9 @@
 #include <utility>
 #include <vector>
 
-#include "clients/session_text.h"
-#include "core/state_image.h"
-#include "core/state_machine.h"
+#include "raft/clients/session_text.h"
+#include "raft/core/state_image.h"
+#include "raft/core/state_machine.h"
 
 namespace raft {
 

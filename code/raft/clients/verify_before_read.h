@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <tuple>
 
-#include "clients/reads.h"
+#include "raft/clients/reads.h"
 
 namespace raft {
 

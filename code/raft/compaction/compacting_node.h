@@ -2,8 +2,8 @@
 /// @file
 /// Chapter 8's node: a Raft whose log does not grow for ever.
 
-#include "compaction/compaction.h"
-#include "membership/raft.h"
+#include "raft/compaction/compaction.h"
+#include "raft/membership/raft.h"
 
 namespace raft {
 

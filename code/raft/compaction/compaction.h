@@ -16,22 +16,22 @@
 #include <utility>
 #include <vector>
 
-#include "compaction/log_bytes.h"
-#include "compaction/log_pins.h"
-#include "compaction/snapshot_events.h"
-#include "compaction/transfer.h"
-#include "core/checksum.h"
-#include "core/ensure.h"
-#include "core/log.h"
-#include "core/snapshot.h"
-#include "election/election.h"
-#include "membership/configuration.h"
-#include "membership/membership.h"
-#include "node/events.h"
-#include "node/messages.h"
-#include "node/part.h"
-#include "node/setup.h"
-#include "replication/replication.h"
+#include "raft/compaction/log_bytes.h"
+#include "raft/compaction/log_pins.h"
+#include "raft/compaction/snapshot_events.h"
+#include "raft/compaction/transfer.h"
+#include "raft/core/checksum.h"
+#include "raft/core/ensure.h"
+#include "raft/core/log.h"
+#include "raft/core/snapshot.h"
+#include "raft/election/election.h"
+#include "raft/membership/configuration.h"
+#include "raft/membership/membership.h"
+#include "raft/node/events.h"
+#include "raft/node/messages.h"
+#include "raft/node/part.h"
+#include "raft/node/setup.h"
+#include "raft/replication/replication.h"
 
 namespace raft {
 

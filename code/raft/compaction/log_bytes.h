@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <tuple>
 
-#include "core/log.h"
+#include "raft/core/log.h"
 
 namespace raft {
 

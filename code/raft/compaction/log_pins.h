@@ -10,8 +10,8 @@
 #include <tuple>
 #include <vector>
 
-#include "core/vocabulary.h"
-#include "replication/progress.h"
+#include "raft/core/vocabulary.h"
+#include "raft/replication/progress.h"
 
 namespace raft {
 

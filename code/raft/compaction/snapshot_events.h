@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <tuple>
 
-#include "core/snapshot.h"
+#include "raft/core/snapshot.h"
 
 namespace raft {
 

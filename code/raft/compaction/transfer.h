@@ -9,8 +9,8 @@
 #include <optional>
 #include <tuple>
 
-#include "compaction/retransmit_timer.h"
-#include "core/vocabulary.h"
+#include "raft/compaction/retransmit_timer.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

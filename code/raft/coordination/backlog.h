@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "compaction/log_bytes.h"
-#include "core/log.h"
-#include "node/messages.h"
+#include "raft/compaction/log_bytes.h"
+#include "raft/core/log.h"
+#include "raft/node/messages.h"
 
 namespace raft::coordination {
 

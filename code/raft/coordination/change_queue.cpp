@@ -1,4 +1,4 @@
-#include "coordination/change_queue.h"
+#include "raft/coordination/change_queue.h"
 
 #include <utility>
 

@@ -8,9 +8,9 @@
 #include <memory>
 #include <optional>
 
-#include "coordination/local_server.h"
-#include "coordination/peer_probe.h"
-#include "coordination/successor_search.h"
+#include "raft/coordination/local_server.h"
+#include "raft/coordination/peer_probe.h"
+#include "raft/coordination/successor_search.h"
 
 namespace raft::coordination {
 

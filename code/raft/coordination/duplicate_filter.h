@@ -8,7 +8,7 @@
 #include <optional>
 #include <variant>
 
-#include "core/vocabulary.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft::coordination {
 

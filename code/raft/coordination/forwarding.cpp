@@ -1,4 +1,4 @@
-#include "coordination/forwarding.h"
+#include "raft/coordination/forwarding.h"
 
 namespace raft::coordination {
 

@@ -8,7 +8,7 @@
 
 #include <cstdint>
 
-#include "coordination/local_server.h"
+#include "raft/coordination/local_server.h"
 
 namespace raft::coordination {
 

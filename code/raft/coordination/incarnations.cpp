@@ -1,10 +1,10 @@
-#include "coordination/incarnations.h"
+#include "raft/coordination/incarnations.h"
 
 #include <algorithm>
 #include <vector>
 
-#include "core/checksum.h"
-#include "storage/encoding.h"
+#include "raft/core/checksum.h"
+#include "raft/storage/encoding.h"
 
 namespace raft::coordination {
 

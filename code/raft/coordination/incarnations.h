@@ -20,7 +20,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/vocabulary.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft::coordination {
 

@@ -6,10 +6,10 @@
 #include <cstdint>
 #include <optional>
 
-#include "core/vocabulary.h"
-#include "membership/configuration.h"
-#include "node/input.h"
-#include "node/setup.h"
+#include "raft/core/vocabulary.h"
+#include "raft/membership/configuration.h"
+#include "raft/node/input.h"
+#include "raft/node/setup.h"
 
 namespace raft::coordination {
 

@@ -5,10 +5,10 @@
 
 #include <tuple>
 
-#include "election/election.h"
-#include "node/part.h"
-#include "node/setup.h"
-#include "replication/replication.h"
+#include "raft/election/election.h"
+#include "raft/node/part.h"
+#include "raft/node/setup.h"
+#include "raft/replication/replication.h"
 
 namespace raft::coordination {
 

@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <map>
 
-#include "coordination/local_server.h"
-#include "core/server_set.h"
+#include "raft/coordination/local_server.h"
+#include "raft/core/server_set.h"
 
 namespace raft::coordination {
 

@@ -1,4 +1,4 @@
-#include "coordination/successor_search.h"
+#include "raft/coordination/successor_search.h"
 
 #include <algorithm>
 

@@ -4,8 +4,8 @@
 
 #include <optional>
 
-#include "coordination/local_server.h"
-#include "coordination/peer_probe.h"
+#include "raft/coordination/local_server.h"
+#include "raft/coordination/peer_probe.h"
 
 namespace raft::coordination {
 

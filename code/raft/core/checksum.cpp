@@ -1,4 +1,4 @@
-#include "core/checksum.h"
+#include "raft/core/checksum.h"
 
 #include <array>
 #include <cstddef>

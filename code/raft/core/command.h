@@ -8,7 +8,7 @@
 #include <string_view>
 #include <utility>
 
-#include "core/ensure.h"
+#include "raft/core/ensure.h"
 
 namespace raft {
 

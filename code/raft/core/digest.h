@@ -16,8 +16,8 @@
 #include <variant>
 #include <vector>
 
-#include "core/server_set.h"
-#include "core/vocabulary.h"
+#include "raft/core/server_set.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

@@ -15,10 +15,10 @@
 #include <utility>
 #include <vector>
 
-#include "core/command.h"
-#include "core/digest.h"
-#include "core/ensure.h"
-#include "core/vocabulary.h"
+#include "raft/core/command.h"
+#include "raft/core/digest.h"
+#include "raft/core/ensure.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

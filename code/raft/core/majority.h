@@ -4,7 +4,7 @@
 /// voter, so two decisions taken by majorities cannot pass each other by: somebody was present at
 /// both.
 
-#include "core/server_set.h"
+#include "raft/core/server_set.h"
 
 namespace raft {
 

@@ -17,7 +17,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/vocabulary.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

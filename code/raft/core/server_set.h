@@ -9,8 +9,8 @@
 #include <initializer_list>
 #include <string>
 
-#include "core/ensure.h"
-#include "core/vocabulary.h"
+#include "raft/core/ensure.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

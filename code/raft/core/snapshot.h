@@ -9,8 +9,8 @@
 #include <string>
 #include <tuple>
 
-#include "core/command.h"
-#include "core/vocabulary.h"
+#include "raft/core/command.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

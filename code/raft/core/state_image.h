@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/state_machine.h"
+#include "raft/core/state_machine.h"
 
 namespace raft {
 

@@ -16,9 +16,9 @@
 #include <string>
 #include <string_view>
 
-#include "core/ensure.h"
-#include "core/log.h"
-#include "core/vocabulary.h"
+#include "raft/core/ensure.h"
+#include "raft/core/log.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

@@ -12,14 +12,14 @@
 #include <tuple>
 #include <variant>
 
-#include "core/majority.h"
-#include "core/server_set.h"
-#include "election/election_timer.h"
-#include "election/role.h"
-#include "node/events.h"
-#include "node/input.h"
-#include "node/part.h"
-#include "node/setup.h"
+#include "raft/core/majority.h"
+#include "raft/core/server_set.h"
+#include "raft/election/election_timer.h"
+#include "raft/election/role.h"
+#include "raft/node/events.h"
+#include "raft/node/input.h"
+#include "raft/node/part.h"
+#include "raft/node/setup.h"
 
 namespace raft {
 

@@ -2,8 +2,8 @@
 /// @file
 /// Chapter 2's node: it elects, and nothing else.
 
-#include "election/election.h"
-#include "node/node.h"
+#include "raft/election/election.h"
+#include "raft/node/node.h"
 
 namespace raft {
 

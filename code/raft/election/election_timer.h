@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <tuple>
 
-#include "core/random.h"
-#include "node/setup.h"
+#include "raft/core/random.h"
+#include "raft/node/setup.h"
 
 namespace raft {
 

@@ -6,8 +6,8 @@
 #include <tuple>
 #include <variant>
 
-#include "core/server_set.h"
-#include "core/vocabulary.h"
+#include "raft/core/server_set.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <tuple>
 
-#include "core/vocabulary.h"
-#include "node/setup.h"
+#include "raft/core/vocabulary.h"
+#include "raft/node/setup.h"
 
 namespace raft {
 

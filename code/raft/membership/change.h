@@ -5,9 +5,9 @@
 #include <tuple>
 #include <vector>
 
-#include "core/roster.h"
-#include "core/server_set.h"
-#include "membership/catch_up.h"
+#include "raft/core/roster.h"
+#include "raft/core/server_set.h"
+#include "raft/membership/catch_up.h"
 
 namespace raft {
 

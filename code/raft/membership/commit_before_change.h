@@ -7,7 +7,7 @@
 
 #include <tuple>
 
-#include "membership/membership.h"
+#include "raft/membership/membership.h"
 
 namespace raft {
 

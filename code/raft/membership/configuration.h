@@ -11,10 +11,10 @@
 #include <tuple>
 #include <utility>
 
-#include "core/log.h"
-#include "core/majority.h"
-#include "core/roster.h"
-#include "core/server_set.h"
+#include "raft/core/log.h"
+#include "raft/core/majority.h"
+#include "raft/core/roster.h"
+#include "raft/core/server_set.h"
 
 namespace raft {
 

@@ -6,8 +6,8 @@
 
 #include <tuple>
 
-#include "core/majority.h"
-#include "membership/membership.h"
+#include "raft/core/majority.h"
+#include "raft/membership/membership.h"
 
 namespace raft {
 

@@ -15,18 +15,18 @@
 #include <utility>
 #include <vector>
 
-#include "core/ensure.h"
-#include "core/log.h"
-#include "election/election.h"
-#include "membership/catch_up.h"
-#include "membership/change.h"
-#include "membership/configuration.h"
-#include "node/events.h"
-#include "node/input.h"
-#include "node/part.h"
-#include "node/setup.h"
-#include "replication/replication.h"
-#include "safety/durability.h"
+#include "raft/core/ensure.h"
+#include "raft/core/log.h"
+#include "raft/election/election.h"
+#include "raft/membership/catch_up.h"
+#include "raft/membership/change.h"
+#include "raft/membership/configuration.h"
+#include "raft/node/events.h"
+#include "raft/node/input.h"
+#include "raft/node/part.h"
+#include "raft/node/setup.h"
+#include "raft/replication/replication.h"
+#include "raft/safety/durability.h"
 
 namespace raft {
 

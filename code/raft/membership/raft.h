@@ -2,16 +2,16 @@
 /// @file
 /// The Raft of this book so far: the sum of chapters 2 to 5.
 
-#include "election/election.h"
-#include "membership/commit_before_change.h"
-#include "membership/joint_consensus.h"
-#include "membership/membership.h"
-#include "membership/one_change_at_a_time.h"
-#include "node/node.h"
-#include "replication/replication.h"
-#include "safety/commit_current_term_only.h"
-#include "safety/durability.h"
-#include "safety/election_restriction.h"
+#include "raft/election/election.h"
+#include "raft/membership/commit_before_change.h"
+#include "raft/membership/joint_consensus.h"
+#include "raft/membership/membership.h"
+#include "raft/membership/one_change_at_a_time.h"
+#include "raft/node/node.h"
+#include "raft/replication/replication.h"
+#include "raft/safety/commit_current_term_only.h"
+#include "raft/safety/durability.h"
+#include "raft/safety/election_restriction.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "net/address.h"
+#include "raft/net/address.h"
 
 #include <arpa/inet.h>
 #include <netdb.h>

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "net/event_loop.h"
+#include "raft/net/event_loop.h"
 
 namespace raft::net {
 

@@ -1,8 +1,8 @@
-#include "net/apply_pacer.h"
+#include "raft/net/apply_pacer.h"
 
 #include <algorithm>
 
-#include "coordination/backlog.h"
+#include "raft/coordination/backlog.h"
 
 namespace raft::net {
 namespace {

@@ -9,9 +9,9 @@
 #include <string>
 #include <utility>
 
-#include "core/log.h"
-#include "net/machine_adapter.h"
-#include "server/onlooker.h"
+#include "raft/core/log.h"
+#include "raft/net/machine_adapter.h"
+#include "raft/server/onlooker.h"
 
 namespace raft::net {
 

@@ -1,10 +1,10 @@
-#include "net/connection.h"
+#include "raft/net/connection.h"
 
 #include <algorithm>
 #include <limits>
 #include <utility>
 
-#include "storage/encoding.h"
+#include "raft/storage/encoding.h"
 
 namespace raft::net {
 namespace {

@@ -11,12 +11,12 @@
 #include <string_view>
 #include <vector>
 
-#include "net/grpc_refusal.h"
-#include "net/handshake.h"
-#include "net/socket.h"
-#include "net/tls_session.h"
-#include "net/transport_options.h"
-#include "wire/framing.h"
+#include "raft/net/grpc_refusal.h"
+#include "raft/net/handshake.h"
+#include "raft/net/socket.h"
+#include "raft/net/tls_session.h"
+#include "raft/net/transport_options.h"
+#include "raft/wire/framing.h"
 
 namespace raft::net {
 

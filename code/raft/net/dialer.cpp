@@ -1,4 +1,4 @@
-#include "net/dialer.h"
+#include "raft/net/dialer.h"
 
 #include <algorithm>
 #include <cstdint>

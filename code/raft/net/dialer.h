@@ -13,11 +13,11 @@
 #include <string_view>
 #include <vector>
 
-#include "net/address.h"
-#include "net/connection.h"
-#include "net/handshake.h"
-#include "net/socket.h"
-#include "net/transport_options.h"
+#include "raft/net/address.h"
+#include "raft/net/connection.h"
+#include "raft/net/handshake.h"
+#include "raft/net/socket.h"
+#include "raft/net/transport_options.h"
 
 namespace raft::net {
 

@@ -1,4 +1,4 @@
-#include "net/disk_thread.h"
+#include "raft/net/disk_thread.h"
 
 #include <span>
 #include <utility>

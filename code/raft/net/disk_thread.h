@@ -11,8 +11,8 @@
 #include <thread>
 #include <vector>
 
-#include "storage/disk.h"
-#include "storage/file_disk.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/file_disk.h"
 
 namespace raft::net {
 

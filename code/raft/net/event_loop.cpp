@@ -1,4 +1,4 @@
-#include "net/event_loop.h"
+#include "raft/net/event_loop.h"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/ensure.h"
+#include "raft/core/ensure.h"
 
 namespace raft::net {
 

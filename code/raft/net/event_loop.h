@@ -7,7 +7,7 @@
 #include <functional>
 #include <memory>
 
-#include "core/move_only_function.h"
+#include "raft/core/move_only_function.h"
 
 namespace raft_boost::asio {  // Boost.Asio, as net/net.cmake renames it
 class io_context;

@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <optional>
 
-#include "coordination/local_server.h"
-#include "coordination/successor_search.h"
-#include "core/server_set.h"
+#include "raft/coordination/local_server.h"
+#include "raft/coordination/successor_search.h"
+#include "raft/core/server_set.h"
 
 namespace raft::net {
 

@@ -1,4 +1,4 @@
-#include "net/grpc_refusal.h"
+#include "raft/net/grpc_refusal.h"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,8 +1,8 @@
-#include "net/handshake.h"
+#include "raft/net/handshake.h"
 
 #include <algorithm>
 
-#include "storage/encoding.h"
+#include "raft/storage/encoding.h"
 
 namespace raft::net {
 namespace {

@@ -1,10 +1,10 @@
-#include "net/incarnations_file.h"
+#include "raft/net/incarnations_file.h"
 
 #include <random>
 
-#include "net/small_file.h"
-#include "storage/log_reader.h"
-#include "storage/whole_file.h"
+#include "raft/net/small_file.h"
+#include "raft/storage/log_reader.h"
+#include "raft/storage/whole_file.h"
 
 namespace raft::net {
 namespace {

@@ -9,9 +9,9 @@
 #include <string>
 #include <utility>
 
-#include "coordination/incarnations.h"
-#include "net/log_inventory.h"
-#include "storage/file_disk.h"
+#include "raft/coordination/incarnations.h"
+#include "raft/net/log_inventory.h"
+#include "raft/storage/file_disk.h"
 
 namespace raft::net {
 

@@ -1,15 +1,15 @@
-#include "net/log_inventory.h"
+#include "raft/net/log_inventory.h"
 
 #include <algorithm>
 #include <utility>
 #include <vector>
 
-#include "core/checksum.h"
-#include "net/small_file.h"
-#include "storage/encoding.h"
-#include "storage/log_reader.h"
-#include "storage/snapshot_file.h"
-#include "storage/whole_file.h"
+#include "raft/core/checksum.h"
+#include "raft/net/small_file.h"
+#include "raft/storage/encoding.h"
+#include "raft/storage/log_reader.h"
+#include "raft/storage/snapshot_file.h"
+#include "raft/storage/whole_file.h"
 
 namespace raft::net {
 namespace {

@@ -13,9 +13,9 @@
 #include <optional>
 #include <string>
 
-#include "storage/file_disk.h"
-#include "storage/manifest.h"
-#include "storage/segment.h"
+#include "raft/storage/file_disk.h"
+#include "raft/storage/manifest.h"
+#include "raft/storage/segment.h"
 
 namespace raft::net {
 

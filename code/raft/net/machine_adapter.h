@@ -8,8 +8,8 @@
 #include <string_view>
 #include <utility>
 
-#include "core/state_image.h"
-#include "net/state_machine.h"
+#include "raft/core/state_image.h"
+#include "raft/net/state_machine.h"
 
 namespace raft::net {
 

@@ -1,4 +1,4 @@
-#include "net/marker_file.h"
+#include "raft/net/marker_file.h"
 
 #include <fcntl.h>
 
@@ -6,8 +6,8 @@
 #include <filesystem>
 #include <system_error>
 
-#include "storage/file_disk.h"
-#include "storage/file_disk_system.h"
+#include "raft/storage/file_disk.h"
+#include "raft/storage/file_disk_system.h"
 
 namespace raft::net {
 

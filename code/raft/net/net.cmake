@@ -1,15 +1,11 @@
 # raft::net needs Boost.Asio (headers only) and OpenSSL. Without them, everything else still builds.
 find_package(OpenSSL 3 QUIET COMPONENTS SSL)
-find_package(Threads QUIET)
 find_path(RAFT_ASIO_INCLUDE_DIR boost/asio.hpp)
 if(NOT (OPENSSL_FOUND AND Threads_FOUND AND RAFT_ASIO_INCLUDE_DIR))
   message(STATUS "No raft::net: libboost-dev or libssl-dev is missing")
   return()
 endif()
-raft_library(net net)
-if(NOT PROJECT_IS_TOP_LEVEL)
-  set_target_properties(raft-net PROPERTIES EXCLUDE_FROM_ALL ON)
-endif()
+raft_library(net FOLDERS net)
 target_include_directories(raft-net SYSTEM PRIVATE ${RAFT_ASIO_INCLUDE_DIR})
 target_link_libraries(raft-net PUBLIC raft-server Threads::Threads PRIVATE OpenSSL::SSL)
 

@@ -1,9 +1,9 @@
-#include "net/peer_addresses.h"
+#include "raft/net/peer_addresses.h"
 
 #include <algorithm>
 #include <cstddef>
 
-#include "net/replica_membership.h"
+#include "raft/net/replica_membership.h"
 
 namespace raft::net {
 

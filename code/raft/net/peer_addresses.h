@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/roster.h"
-#include "core/server_set.h"
-#include "net/replica_types.h"
+#include "raft/core/roster.h"
+#include "raft/core/server_set.h"
+#include "raft/net/replica_types.h"
 
 namespace raft::net {
 

@@ -1,14 +1,14 @@
-#include "net/peer_transport.h"
+#include "raft/net/peer_transport.h"
 
 #include <algorithm>
 #include <random>
 #include <set>
 #include <utility>
 
-#include "net/address.h"
-#include "net/connection.h"
-#include "net/dialer.h"
-#include "net/socket.h"
+#include "raft/net/address.h"
+#include "raft/net/connection.h"
+#include "raft/net/dialer.h"
+#include "raft/net/socket.h"
 
 namespace raft::net {
 namespace {

@@ -16,9 +16,9 @@
 #include <string_view>
 #include <vector>
 
-#include "net/event_loop.h"
-#include "net/handshake.h"
-#include "net/transport_options.h"
+#include "raft/net/event_loop.h"
+#include "raft/net/handshake.h"
+#include "raft/net/transport_options.h"
 
 namespace raft::net {
 

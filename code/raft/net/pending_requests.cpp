@@ -1,4 +1,4 @@
-#include "net/pending_requests.h"
+#include "raft/net/pending_requests.h"
 
 namespace raft::net {
 namespace {

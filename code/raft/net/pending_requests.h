@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
-#include "net/id_table.h"
-#include "net/replica_core.h"
-#include "net/replica_message.h"
+#include "raft/net/id_table.h"
+#include "raft/net/replica_core.h"
+#include "raft/net/replica_message.h"
 
 namespace raft::net {
 

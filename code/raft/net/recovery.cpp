@@ -1,4 +1,4 @@
-#include "net/recovery.h"
+#include "raft/net/recovery.h"
 
 #include <fcntl.h>
 #include <sys/file.h>
@@ -11,11 +11,11 @@
 #include <system_error>
 #include <utility>
 
-#include "net/log_inventory.h"
-#include "net/marker_file.h"
-#include "net/recovery_plan.h"
-#include "net/replica_directory.h"
-#include "net/small_file.h"
+#include "raft/net/log_inventory.h"
+#include "raft/net/marker_file.h"
+#include "raft/net/recovery_plan.h"
+#include "raft/net/replica_directory.h"
+#include "raft/net/small_file.h"
 
 namespace raft::net {
 namespace {

@@ -7,7 +7,7 @@
 #include <expected>
 #include <string>
 
-#include "net/replica_types.h"
+#include "raft/net/replica_types.h"
 
 namespace raft::net {
 

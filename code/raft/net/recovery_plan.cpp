@@ -1,4 +1,4 @@
-#include "net/recovery_plan.h"
+#include "raft/net/recovery_plan.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -6,12 +6,12 @@
 #include <string_view>
 #include <utility>
 
-#include "net/incarnations_file.h"
-#include "net/replica_membership.h"
-#include "storage/manifest.h"
-#include "storage/saved_state.h"
-#include "storage/snapshot_file.h"
-#include "storage/whole_file.h"
+#include "raft/net/incarnations_file.h"
+#include "raft/net/replica_membership.h"
+#include "raft/storage/manifest.h"
+#include "raft/storage/saved_state.h"
+#include "raft/storage/snapshot_file.h"
+#include "raft/storage/whole_file.h"
 
 namespace raft::net {
 namespace {

@@ -10,11 +10,11 @@
 #include <string>
 #include <vector>
 
-#include "net/replica_files.h"
-#include "net/replica_types.h"
-#include "node/effects.h"
-#include "storage/disk.h"
-#include "storage/write_ahead_log.h"
+#include "raft/net/replica_files.h"
+#include "raft/net/replica_types.h"
+#include "raft/node/effects.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/write_ahead_log.h"
 
 namespace raft::net {
 

@@ -1,4 +1,4 @@
-#include "net/replica.h"
+#include "raft/net/replica.h"
 
 #include <algorithm>
 #include <atomic>
@@ -11,17 +11,17 @@
 #include <unordered_map>
 #include <utility>
 
-#include "core/ensure.h"
-#include "net/address.h"
-#include "net/disk_thread.h"
-#include "net/event_loop.h"
-#include "net/peer_transport.h"
-#include "net/pending_requests.h"
-#include "net/replica_admission.h"
-#include "net/replica_core.h"
-#include "net/replica_directory.h"
-#include "net/replica_files.h"
-#include "net/replica_options.h"
+#include "raft/core/ensure.h"
+#include "raft/net/address.h"
+#include "raft/net/disk_thread.h"
+#include "raft/net/event_loop.h"
+#include "raft/net/peer_transport.h"
+#include "raft/net/pending_requests.h"
+#include "raft/net/replica_admission.h"
+#include "raft/net/replica_core.h"
+#include "raft/net/replica_directory.h"
+#include "raft/net/replica_files.h"
+#include "raft/net/replica_options.h"
 
 namespace raft::net {
 namespace {

@@ -8,10 +8,10 @@
 #include <memory>
 #include <string>
 
-#include "core/move_only_function.h"
-#include "net/recovery.h"
-#include "net/replica_types.h"
-#include "net/state_machine.h"
+#include "raft/core/move_only_function.h"
+#include "raft/net/recovery.h"
+#include "raft/net/replica_types.h"
+#include "raft/net/state_machine.h"
 
 namespace raft::net {
 

@@ -1,14 +1,14 @@
-#include "net/replica_admission.h"
+#include "raft/net/replica_admission.h"
 
 #include <filesystem>
 #include <system_error>
 #include <utility>
 
-#include "core/checksum.h"
-#include "net/address.h"
-#include "net/replica_files.h"
-#include "net/replica_membership.h"
-#include "storage/encoding.h"
+#include "raft/core/checksum.h"
+#include "raft/net/address.h"
+#include "raft/net/replica_files.h"
+#include "raft/net/replica_membership.h"
+#include "raft/storage/encoding.h"
 
 namespace raft::net {
 namespace {

@@ -9,10 +9,10 @@
 #include <optional>
 #include <string>
 
-#include "membership/configuration.h"
-#include "net/incarnations_file.h"
-#include "net/peer_transport.h"
-#include "net/replica_types.h"
+#include "raft/membership/configuration.h"
+#include "raft/net/incarnations_file.h"
+#include "raft/net/peer_transport.h"
+#include "raft/net/replica_types.h"
 
 namespace raft::net {
 

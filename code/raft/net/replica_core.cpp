@@ -1,13 +1,13 @@
-#include "net/replica_core.h"
+#include "raft/net/replica_core.h"
 
 #include <algorithm>
 #include <memory>
 #include <utility>
 #include <variant>
 
-#include "coordination/backlog.h"
-#include "net/replica_core_impl.h"
-#include "wire/datagram.h"
+#include "raft/coordination/backlog.h"
+#include "raft/net/replica_core_impl.h"
+#include "raft/wire/datagram.h"
 
 namespace raft::net {
 namespace {

@@ -2,7 +2,7 @@
 /// @file
 /// Everything that a Replica decides. It has no threads or sockets, and is given its clock, so a
 /// test can run a whole cluster deterministically. The rules for retries, membership changes and
-/// leadership transfer are those of code/coordination/, which raftd uses too.
+/// leadership transfer are those of code/raft/coordination/, which raftd uses too.
 
 #include <cstdint>
 #include <expected>
@@ -13,14 +13,14 @@
 #include <utility>
 #include <vector>
 
-#include "membership/configuration.h"
-#include "net/apply_pacer.h"
-#include "net/replica_message.h"
-#include "net/replica_types.h"
-#include "net/state_machine.h"
-#include "node/setup.h"
-#include "storage/disk.h"
-#include "storage/write_ahead_log.h"
+#include "raft/membership/configuration.h"
+#include "raft/net/apply_pacer.h"
+#include "raft/net/replica_message.h"
+#include "raft/net/replica_types.h"
+#include "raft/net/state_machine.h"
+#include "raft/node/setup.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/write_ahead_log.h"
 
 namespace raft::net {
 

@@ -12,25 +12,25 @@
 #include <string_view>
 #include <utility>
 
-#include "availability/available_node.h"
-#include "coordination/change_queue.h"
-#include "coordination/duplicate_filter.h"
-#include "coordination/forwarding.h"
-#include "coordination/no_op_on_demand.h"
-#include "core/random.h"
-#include "net/apply_pacer.h"
-#include "net/graceful_stop.h"
-#include "net/id_table.h"
-#include "net/machine_adapter.h"
-#include "net/peer_addresses.h"
-#include "net/pending_requests.h"
-#include "net/replica_core.h"
-#include "net/replica_membership.h"
-#include "server/server.h"
+#include "raft/availability/available_node.h"
+#include "raft/coordination/change_queue.h"
+#include "raft/coordination/duplicate_filter.h"
+#include "raft/coordination/forwarding.h"
+#include "raft/coordination/no_op_on_demand.h"
+#include "raft/core/random.h"
+#include "raft/net/apply_pacer.h"
+#include "raft/net/graceful_stop.h"
+#include "raft/net/id_table.h"
+#include "raft/net/machine_adapter.h"
+#include "raft/net/peer_addresses.h"
+#include "raft/net/pending_requests.h"
+#include "raft/net/replica_core.h"
+#include "raft/net/replica_membership.h"
+#include "raft/server/server.h"
 
 namespace raft::net {
 
-/// Also presents the replica to the code that it shares with `raftd` (code/coordination/).
+/// Also presents the replica to the code that it shares with `raftd` (code/raft/coordination/).
 class ReplicaCore::Impl final : public coordination::LocalServer {
  public:
   using RaftNode = With<AvailableNode, coordination::NoOpOnDemand>::type;

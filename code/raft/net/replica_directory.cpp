@@ -1,14 +1,14 @@
-#include "net/replica_directory.h"
+#include "raft/net/replica_directory.h"
 
 #include <cstdint>
 #include <random>
 #include <utility>
 
-#include "net/incarnations_file.h"
-#include "net/log_inventory.h"
-#include "net/marker_file.h"
-#include "net/replica_files.h"
-#include "net/small_file.h"
+#include "raft/net/incarnations_file.h"
+#include "raft/net/log_inventory.h"
+#include "raft/net/marker_file.h"
+#include "raft/net/replica_files.h"
+#include "raft/net/small_file.h"
 
 namespace raft::net {
 namespace {

@@ -5,11 +5,11 @@
 #include <expected>
 #include <string>
 
-#include "membership/configuration.h"
-#include "net/replica_types.h"
-#include "storage/file_disk.h"
-#include "storage/segment.h"
-#include "storage/write_ahead_log.h"
+#include "raft/membership/configuration.h"
+#include "raft/net/replica_types.h"
+#include "raft/storage/file_disk.h"
+#include "raft/storage/segment.h"
+#include "raft/storage/write_ahead_log.h"
 
 namespace raft::net {
 

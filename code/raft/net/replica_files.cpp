@@ -1,13 +1,13 @@
-#include "net/replica_files.h"
+#include "raft/net/replica_files.h"
 
 #include <algorithm>
 #include <string_view>
 
-#include "core/checksum.h"
-#include "net/incarnations_file.h"
-#include "net/log_inventory.h"
-#include "storage/encoding.h"
-#include "storage/whole_file.h"
+#include "raft/core/checksum.h"
+#include "raft/net/incarnations_file.h"
+#include "raft/net/log_inventory.h"
+#include "raft/storage/encoding.h"
+#include "raft/storage/whole_file.h"
 
 namespace raft::net {
 namespace {

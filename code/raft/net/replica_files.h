@@ -13,10 +13,10 @@
 #include <optional>
 #include <string>
 
-#include "membership/configuration.h"
-#include "net/replica_types.h"
-#include "storage/disk.h"
-#include "storage/segment.h"
+#include "raft/membership/configuration.h"
+#include "raft/net/replica_types.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/segment.h"
 
 namespace raft::net {
 

@@ -1,6 +1,6 @@
-#include "net/replica_membership.h"
+#include "raft/net/replica_membership.h"
 
-#include "net/address.h"
+#include "raft/net/address.h"
 
 namespace raft::net {
 namespace {

@@ -6,10 +6,10 @@
 #include <expected>
 #include <string>
 
-#include "membership/configuration.h"
-#include "net/replica_message.h"
-#include "net/replica_types.h"
-#include "node/input.h"
+#include "raft/membership/configuration.h"
+#include "raft/net/replica_message.h"
+#include "raft/net/replica_types.h"
+#include "raft/node/input.h"
 
 namespace raft::net {
 

@@ -1,6 +1,6 @@
-#include "net/replica_message.h"
+#include "raft/net/replica_message.h"
 
-#include "storage/encoding.h"
+#include "raft/storage/encoding.h"
 
 namespace raft::net {
 namespace {

@@ -16,8 +16,8 @@
 #include <string_view>
 #include <variant>
 
-#include "core/vocabulary.h"
-#include "net/replica_types.h"
+#include "raft/core/vocabulary.h"
+#include "raft/net/replica_types.h"
 
 namespace raft::net {
 

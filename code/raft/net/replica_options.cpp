@@ -1,10 +1,10 @@
-#include "net/replica_options.h"
+#include "raft/net/replica_options.h"
 
 #include <algorithm>
 #include <cstdint>
 
-#include "net/replica_directory.h"
-#include "net/replica_membership.h"
+#include "raft/net/replica_directory.h"
+#include "raft/net/replica_membership.h"
 
 namespace raft::net {
 namespace {

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "net/address.h"
-#include "net/replica_core.h"
-#include "net/replica_types.h"
+#include "raft/net/address.h"
+#include "raft/net/replica_core.h"
+#include "raft/net/replica_types.h"
 
 namespace raft::net {
 

@@ -5,7 +5,7 @@
 #include <utility>
 #include <variant>
 
-#include "net/replica_core_impl.h"
+#include "raft/net/replica_core_impl.h"
 
 namespace raft::net {
 namespace {

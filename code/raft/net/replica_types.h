@@ -12,7 +12,7 @@
 #include <string>
 #include <string_view>
 
-#include "net/tls.h"
+#include "raft/net/tls.h"
 
 namespace raft::net {
 

@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "storage/disk.h"
-#include "storage/file_disk.h"
-#include "storage/whole_file.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/file_disk.h"
+#include "raft/storage/whole_file.h"
 
 namespace raft::net {
 

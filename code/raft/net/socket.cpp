@@ -1,4 +1,4 @@
-#include "net/socket.h"
+#include "raft/net/socket.h"
 
 #include <fcntl.h>
 

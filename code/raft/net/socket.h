@@ -17,8 +17,8 @@
 #include <string_view>
 #include <vector>
 
-#include "net/address.h"
-#include "net/event_loop.h"
+#include "raft/net/address.h"
+#include "raft/net/event_loop.h"
 
 namespace raft::net {
 

@@ -1,4 +1,4 @@
-#include "net/tls.h"
+#include "raft/net/tls.h"
 
 #include <arpa/inet.h>
 #include <openssl/err.h>
@@ -13,9 +13,9 @@
 #include <thread>
 #include <utility>
 
-#include "core/ensure.h"
-#include "net/address.h"
-#include "net/tls_session.h"
+#include "raft/core/ensure.h"
+#include "raft/net/address.h"
+#include "raft/net/tls_session.h"
 
 namespace raft::net {
 namespace {

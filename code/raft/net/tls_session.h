@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "net/tls.h"
+#include "raft/net/tls.h"
 
 struct ssl_st;  // OpenSSL's SSL
 

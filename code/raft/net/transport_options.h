@@ -9,9 +9,9 @@
 #include <string>
 #include <string_view>
 
-#include "net/address.h"
-#include "net/handshake.h"
-#include "net/tls.h"
+#include "raft/net/address.h"
+#include "raft/net/handshake.h"
+#include "raft/net/tls.h"
 
 namespace raft::net {
 

@@ -2,8 +2,8 @@
 /// @file
 /// One message type and one type of effects for the nodes of all chapters.
 
-#include "node/effects.h"
-#include "node/messages.h"
+#include "raft/node/effects.h"
+#include "raft/node/messages.h"
 
 namespace raft {
 

@@ -13,12 +13,12 @@
 #include <variant>
 #include <vector>
 
-#include "core/log.h"
-#include "core/snapshot.h"
-#include "core/vocabulary.h"
-#include "node/entries.h"
-#include "node/input.h"
-#include "node/messages.h"
+#include "raft/core/log.h"
+#include "raft/core/snapshot.h"
+#include "raft/core/vocabulary.h"
+#include "raft/node/entries.h"
+#include "raft/node/input.h"
+#include "raft/node/messages.h"
 
 namespace raft {
 

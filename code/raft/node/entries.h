@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/log.h"
+#include "raft/core/log.h"
 
 namespace raft {
 

@@ -5,10 +5,10 @@
 /// node)`, in chapter order. A question is put to every part with `allows(question, node)`; the
 /// answer is yes if none of them objects.
 
-#include "core/log.h"
-#include "core/server_set.h"
-#include "node/effects.h"
-#include "node/messages.h"
+#include "raft/core/log.h"
+#include "raft/core/server_set.h"
+#include "raft/node/effects.h"
+#include "raft/node/messages.h"
 
 namespace raft {
 

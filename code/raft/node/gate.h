@@ -9,8 +9,8 @@
 #include <span>
 #include <variant>
 
-#include "node/effects.h"
-#include "node/messages.h"
+#include "raft/node/effects.h"
+#include "raft/node/messages.h"
 
 namespace raft {
 

@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <span>
 
-#include "core/command.h"
-#include "core/roster.h"
-#include "core/server_set.h"
+#include "raft/core/command.h"
+#include "raft/core/roster.h"
+#include "raft/core/server_set.h"
 
 namespace raft {
 

@@ -8,7 +8,7 @@
 #include <type_traits>
 #include <utility>
 
-#include "node/messages.h"
+#include "raft/node/messages.h"
 
 namespace raft {
 

@@ -15,12 +15,12 @@
 #include <tuple>
 #include <variant>
 
-#include "core/log.h"
-#include "core/roster.h"
-#include "core/server_set.h"
-#include "core/shared.h"
-#include "core/snapshot.h"
-#include "node/entries.h"
+#include "raft/core/log.h"
+#include "raft/core/roster.h"
+#include "raft/core/server_set.h"
+#include "raft/core/shared.h"
+#include "raft/core/snapshot.h"
+#include "raft/node/entries.h"
 
 namespace raft {
 

@@ -18,16 +18,16 @@
 #include <utility>
 #include <variant>
 
-#include "core/digest.h"
-#include "core/ensure.h"
-#include "node/effects.h"
-#include "node/events.h"
-#include "node/gate.h"
-#include "node/in_one_piece.h"
-#include "node/input.h"
-#include "node/part.h"
-#include "node/part_checks.h"
-#include "node/setup.h"
+#include "raft/core/digest.h"
+#include "raft/core/ensure.h"
+#include "raft/node/effects.h"
+#include "raft/node/events.h"
+#include "raft/node/gate.h"
+#include "raft/node/in_one_piece.h"
+#include "raft/node/input.h"
+#include "raft/node/part.h"
+#include "raft/node/part_checks.h"
+#include "raft/node/setup.h"
 
 namespace raft {
 

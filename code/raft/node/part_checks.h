@@ -9,8 +9,8 @@
 #include <cstddef>
 #include <type_traits>
 
-#include "node/any_message.h"
-#include "node/part.h"
+#include "raft/node/any_message.h"
+#include "raft/node/part.h"
 
 namespace raft::part_checks {
 

@@ -4,8 +4,8 @@
 
 #include <cstdint>
 
-#include "core/roster.h"
-#include "core/server_set.h"
+#include "raft/core/roster.h"
+#include "raft/core/server_set.h"
 
 namespace raft {
 

@@ -13,9 +13,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/ensure.h"
-#include "core/log.h"
-#include "node/messages.h"
+#include "raft/core/ensure.h"
+#include "raft/core/log.h"
+#include "raft/node/messages.h"
 
 namespace raft {
 

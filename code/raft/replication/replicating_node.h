@@ -2,9 +2,9 @@
 /// @file
 /// Chapter 3's node: it elects and copies its log. It loses data; chapter 4 shows when.
 
-#include "election/election.h"
-#include "node/node.h"
-#include "replication/replication.h"
+#include "raft/election/election.h"
+#include "raft/node/node.h"
+#include "raft/replication/replication.h"
 
 namespace raft {
 

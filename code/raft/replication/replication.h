@@ -12,13 +12,13 @@
 #include <span>
 #include <tuple>
 
-#include "core/log.h"
-#include "election/election.h"
-#include "node/events.h"
-#include "node/input.h"
-#include "node/part.h"
-#include "node/setup.h"
-#include "replication/progress.h"
+#include "raft/core/log.h"
+#include "raft/election/election.h"
+#include "raft/node/events.h"
+#include "raft/node/input.h"
+#include "raft/node/part.h"
+#include "raft/node/setup.h"
+#include "raft/replication/progress.h"
 
 namespace raft {
 

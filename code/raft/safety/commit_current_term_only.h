@@ -10,12 +10,12 @@
 
 #include <tuple>
 
-#include "core/log.h"
-#include "election/election.h"
-#include "node/events.h"
-#include "node/part.h"
-#include "node/setup.h"
-#include "replication/replication.h"
+#include "raft/core/log.h"
+#include "raft/election/election.h"
+#include "raft/node/events.h"
+#include "raft/node/part.h"
+#include "raft/node/setup.h"
+#include "raft/replication/replication.h"
 
 namespace raft {
 

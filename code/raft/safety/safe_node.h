@@ -2,12 +2,12 @@
 /// @file
 /// Chapter 4's node: what it has committed stays committed, through crashes and elections.
 
-#include "election/election.h"
-#include "node/node.h"
-#include "replication/replication.h"
-#include "safety/commit_current_term_only.h"
-#include "safety/durability.h"
-#include "safety/election_restriction.h"
+#include "raft/election/election.h"
+#include "raft/node/node.h"
+#include "raft/replication/replication.h"
+#include "raft/safety/commit_current_term_only.h"
+#include "raft/safety/durability.h"
+#include "raft/safety/election_restriction.h"
 
 namespace raft {
 

@@ -7,8 +7,8 @@
 #include <optional>
 #include <string>
 
-#include "core/log.h"
-#include "core/state_machine.h"
+#include "raft/core/log.h"
+#include "raft/core/state_machine.h"
 
 namespace raft {
 

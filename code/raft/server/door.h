@@ -32,10 +32,10 @@
 #include <variant>
 #include <vector>
 
-#include "core/roster.h"
-#include "node/effects.h"
-#include "node/messages.h"
-#include "server/node_state.h"
+#include "raft/core/roster.h"
+#include "raft/node/effects.h"
+#include "raft/node/messages.h"
+#include "raft/server/node_state.h"
 
 namespace raft {
 

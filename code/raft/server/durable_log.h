@@ -10,8 +10,8 @@
 #include <tuple>
 #include <utility>
 
-#include "core/log.h"
-#include "core/vocabulary.h"
+#include "raft/core/log.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

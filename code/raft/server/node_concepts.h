@@ -6,10 +6,10 @@
 #include <tuple>
 #include <variant>
 
-#include "availability/inputs.h"
-#include "clients/read_request.h"
-#include "compaction/snapshot_events.h"
-#include "server/snapshot_keeper.h"
+#include "raft/availability/inputs.h"
+#include "raft/clients/read_request.h"
+#include "raft/compaction/snapshot_events.h"
+#include "raft/server/snapshot_keeper.h"
 
 namespace raft {
 

@@ -3,9 +3,9 @@
 /// What a server looks up in its node. A node that stands behind an interface has functions of
 /// these names of its own.
 
-#include "core/log.h"
-#include "core/roster.h"
-#include "node/effects.h"
+#include "raft/core/log.h"
+#include "raft/core/roster.h"
+#include "raft/node/effects.h"
 
 namespace raft {
 

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "core/log.h"
+#include "raft/core/log.h"
 
 namespace raft {
 

@@ -6,9 +6,9 @@
 #include <variant>
 #include <vector>
 
-#include "node/effects.h"
-#include "node/input.h"
-#include "storage/disk.h"
+#include "raft/node/effects.h"
+#include "raft/node/input.h"
+#include "raft/storage/disk.h"
 
 namespace raft {
 

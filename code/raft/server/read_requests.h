@@ -16,12 +16,12 @@
 #include <variant>
 #include <vector>
 
-#include "clients/read_request.h"
-#include "core/state_machine.h"
-#include "core/vocabulary.h"
-#include "node/effects.h"
-#include "node/input.h"
-#include "server/outputs.h"
+#include "raft/clients/read_request.h"
+#include "raft/core/state_machine.h"
+#include "raft/core/vocabulary.h"
+#include "raft/node/effects.h"
+#include "raft/node/input.h"
+#include "raft/server/outputs.h"
 
 namespace raft {
 

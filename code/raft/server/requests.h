@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/command.h"
-#include "node/input.h"
+#include "raft/core/command.h"
+#include "raft/node/input.h"
 
 namespace raft {
 

@@ -17,15 +17,15 @@
 #include <utility>
 #include <vector>
 
-#include "core/ensure.h"
-#include "core/snapshot.h"
-#include "core/state_image.h"
-#include "node/effects.h"
-#include "server/snapshot_verifier.h"
-#include "storage/disk.h"
-#include "storage/segment.h"
-#include "storage/snapshot_file.h"
-#include "storage/snapshot_recovery.h"
+#include "raft/core/ensure.h"
+#include "raft/core/snapshot.h"
+#include "raft/core/state_image.h"
+#include "raft/node/effects.h"
+#include "raft/server/snapshot_verifier.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/segment.h"
+#include "raft/storage/snapshot_file.h"
+#include "raft/storage/snapshot_recovery.h"
 
 namespace raft {
 

@@ -8,8 +8,8 @@
 #include <tuple>
 #include <utility>
 
-#include "core/checksum.h"
-#include "core/snapshot.h"
+#include "raft/core/checksum.h"
+#include "raft/core/snapshot.h"
 
 namespace raft {
 

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/vocabulary.h"
-#include "server/outputs.h"
+#include "raft/core/vocabulary.h"
+#include "raft/server/outputs.h"
 
 namespace raft {
 

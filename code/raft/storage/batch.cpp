@@ -1,13 +1,13 @@
-#include "storage/batch.h"
+#include "raft/storage/batch.h"
 
 #include <algorithm>
 #include <array>
 #include <cstring>
 #include <optional>
 
-#include "core/checksum.h"
-#include "core/ensure.h"
-#include "storage/encoding.h"
+#include "raft/core/checksum.h"
+#include "raft/core/ensure.h"
+#include "raft/storage/encoding.h"
 
 namespace raft::storage {
 namespace {

@@ -33,7 +33,7 @@
 #include <string_view>
 #include <variant>
 
-#include "storage/disk.h"
+#include "raft/storage/disk.h"
 
 namespace raft::storage {
 

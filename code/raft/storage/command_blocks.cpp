@@ -1,4 +1,4 @@
-#include "storage/command_blocks.h"
+#include "raft/storage/command_blocks.h"
 
 #include <algorithm>
 #include <bit>

@@ -9,8 +9,8 @@
 #include <span>
 #include <string_view>
 
-#include "core/command.h"
-#include "storage/disk.h"
+#include "raft/core/command.h"
+#include "raft/storage/disk.h"
 
 namespace raft::storage {
 

@@ -1,4 +1,4 @@
-#include "storage/file_disk.h"
+#include "raft/storage/file_disk.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -13,7 +13,7 @@
 #include <memory>
 #include <system_error>
 
-#include "storage/file_disk_system.h"
+#include "raft/storage/file_disk_system.h"
 
 namespace raft::storage {
 namespace {

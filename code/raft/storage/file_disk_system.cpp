@@ -1,4 +1,4 @@
-#include "storage/file_disk_system.h"
+#include "raft/storage/file_disk_system.h"
 
 #include <fcntl.h>
 #include <unistd.h>

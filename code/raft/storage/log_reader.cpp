@@ -1,10 +1,10 @@
-#include "storage/log_reader.h"
+#include "raft/storage/log_reader.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "storage/manifest.h"
-#include "storage/snapshot_file.h"
+#include "raft/storage/manifest.h"
+#include "raft/storage/snapshot_file.h"
 
 namespace raft::storage {
 

@@ -11,11 +11,11 @@
 #include <string_view>
 #include <vector>
 
-#include "core/vocabulary.h"
-#include "storage/batch.h"
-#include "storage/disk.h"
-#include "storage/record.h"
-#include "storage/segment.h"
+#include "raft/core/vocabulary.h"
+#include "raft/storage/batch.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/record.h"
+#include "raft/storage/segment.h"
 
 namespace raft::storage {
 

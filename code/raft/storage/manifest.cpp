@@ -1,10 +1,10 @@
-#include "storage/manifest.h"
+#include "raft/storage/manifest.h"
 
 #include <algorithm>
 #include <string_view>
 
-#include "core/checksum.h"
-#include "storage/encoding.h"
+#include "raft/core/checksum.h"
+#include "raft/storage/encoding.h"
 
 namespace raft::storage {
 namespace {

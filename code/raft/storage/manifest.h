@@ -18,10 +18,10 @@
 #include <tuple>
 #include <vector>
 
-#include "core/vocabulary.h"
-#include "storage/disk.h"
-#include "storage/log_reader.h"
-#include "storage/segment.h"
+#include "raft/core/vocabulary.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/log_reader.h"
+#include "raft/storage/segment.h"
 
 namespace raft::storage {
 

@@ -1,10 +1,10 @@
-#include "storage/manifest_check.h"
+#include "raft/storage/manifest_check.h"
 
 #include <algorithm>
 #include <string>
 #include <utility>
 
-#include "storage/snapshot_file.h"
+#include "raft/storage/snapshot_file.h"
 
 namespace raft::storage {
 namespace {

@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <optional>
 
-#include "storage/log_reader.h"
-#include "storage/manifest.h"
-#include "storage/segment.h"
+#include "raft/storage/log_reader.h"
+#include "raft/storage/manifest.h"
+#include "raft/storage/segment.h"
 
 namespace raft::storage {
 

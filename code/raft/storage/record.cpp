@@ -1,9 +1,9 @@
-#include "storage/record.h"
+#include "raft/storage/record.h"
 
 #include <optional>
 #include <utility>
 
-#include "storage/encoding.h"
+#include "raft/storage/encoding.h"
 
 namespace raft::storage {
 namespace {

@@ -20,10 +20,10 @@
 #include <variant>
 #include <vector>
 
-#include "core/log.h"
-#include "core/vocabulary.h"
-#include "node/effects.h"
-#include "storage/command_blocks.h"
+#include "raft/core/log.h"
+#include "raft/core/vocabulary.h"
+#include "raft/node/effects.h"
+#include "raft/storage/command_blocks.h"
 
 namespace raft::storage {
 

@@ -1,12 +1,12 @@
-#include "storage/recovery.h"
+#include "raft/storage/recovery.h"
 
 #include <algorithm>
 #include <cstddef>
 #include <utility>
 #include <vector>
 
-#include "storage/manifest_check.h"
-#include "storage/replay.h"
+#include "raft/storage/manifest_check.h"
+#include "raft/storage/replay.h"
 
 namespace raft::storage {
 namespace {

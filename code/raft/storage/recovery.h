@@ -26,10 +26,10 @@
 #include <optional>
 #include <string>
 
-#include "node/effects.h"
-#include "storage/disk.h"
-#include "storage/log_reader.h"
-#include "storage/write_ahead_log.h"
+#include "raft/node/effects.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/log_reader.h"
+#include "raft/storage/write_ahead_log.h"
 
 namespace raft::storage {
 

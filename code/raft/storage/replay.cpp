@@ -1,4 +1,4 @@
-#include "storage/replay.h"
+#include "raft/storage/replay.h"
 
 #include <algorithm>
 #include <utility>

@@ -12,8 +12,8 @@
 #include <tuple>
 #include <vector>
 
-#include "node/effects.h"
-#include "storage/record.h"
+#include "raft/node/effects.h"
+#include "raft/storage/record.h"
 
 namespace raft::storage {
 

@@ -1,8 +1,8 @@
-#include "storage/saved_state.h"
+#include "raft/storage/saved_state.h"
 
 #include <utility>
 
-#include "storage/recovery.h"
+#include "raft/storage/recovery.h"
 
 namespace raft::storage {
 

@@ -5,11 +5,11 @@
 
 #include <expected>
 
-#include "node/effects.h"
-#include "storage/disk.h"
-#include "storage/log_reader.h"
-#include "storage/segment.h"
-#include "storage/snapshot_recovery.h"
+#include "raft/node/effects.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/log_reader.h"
+#include "raft/storage/segment.h"
+#include "raft/storage/snapshot_recovery.h"
 
 namespace raft::storage {
 

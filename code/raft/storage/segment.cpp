@@ -1,10 +1,10 @@
-#include "storage/segment.h"
+#include "raft/storage/segment.h"
 
 #include <cstddef>
 
-#include "core/checksum.h"
-#include "storage/batch.h"
-#include "storage/encoding.h"
+#include "raft/core/checksum.h"
+#include "raft/storage/batch.h"
+#include "raft/storage/encoding.h"
 
 namespace raft::storage {
 namespace {

@@ -19,7 +19,7 @@
 #include <string_view>
 #include <tuple>
 
-#include "storage/disk.h"
+#include "raft/storage/disk.h"
 
 namespace raft::storage {
 

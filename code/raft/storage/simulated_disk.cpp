@@ -1,10 +1,10 @@
-#include "storage/simulated_disk.h"
+#include "raft/storage/simulated_disk.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/ensure.h"
-#include "storage/batch.h"
+#include "raft/core/ensure.h"
+#include "raft/storage/batch.h"
 
 namespace raft::storage {
 namespace {

@@ -18,8 +18,8 @@
 #include <tuple>
 #include <vector>
 
-#include "core/random.h"
-#include "storage/disk.h"
+#include "raft/core/random.h"
+#include "raft/storage/disk.h"
 
 namespace raft::storage {
 

@@ -1,11 +1,11 @@
-#include "storage/snapshot_file.h"
+#include "raft/storage/snapshot_file.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/checksum.h"
-#include "core/ensure.h"
-#include "storage/encoding.h"
+#include "raft/core/checksum.h"
+#include "raft/core/ensure.h"
+#include "raft/storage/encoding.h"
 
 namespace raft::storage {
 namespace {

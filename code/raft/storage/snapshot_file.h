@@ -18,9 +18,9 @@
 #include <tuple>
 #include <vector>
 
-#include "core/snapshot.h"
-#include "storage/disk.h"
-#include "storage/segment.h"
+#include "raft/core/snapshot.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/segment.h"
 
 namespace raft::storage {
 

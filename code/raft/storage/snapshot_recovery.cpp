@@ -1,10 +1,10 @@
-#include "storage/snapshot_recovery.h"
+#include "raft/storage/snapshot_recovery.h"
 
 #include <algorithm>
 #include <string>
 
-#include "core/checksum.h"
-#include "storage/snapshot_file.h"
+#include "raft/core/checksum.h"
+#include "raft/storage/snapshot_file.h"
 
 namespace raft::storage {
 namespace {

@@ -10,11 +10,11 @@
 #include <string_view>
 #include <vector>
 
-#include "core/log.h"
-#include "core/snapshot.h"
-#include "storage/disk.h"
-#include "storage/log_reader.h"
-#include "storage/segment.h"
+#include "raft/core/log.h"
+#include "raft/core/snapshot.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/log_reader.h"
+#include "raft/storage/segment.h"
 
 namespace raft::storage {
 

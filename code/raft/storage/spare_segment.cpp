@@ -1,4 +1,4 @@
-#include "storage/spare_segment.h"
+#include "raft/storage/spare_segment.h"
 
 #include <algorithm>
 

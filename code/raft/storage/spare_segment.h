@@ -13,8 +13,8 @@
 #include <tuple>
 #include <vector>
 
-#include "storage/disk.h"
-#include "storage/segment.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/segment.h"
 
 namespace raft::storage {
 

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "storage/disk.h"
+#include "raft/storage/disk.h"
 
 namespace raft::storage {
 

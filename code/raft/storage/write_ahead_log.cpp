@@ -1,11 +1,11 @@
-#include "storage/write_ahead_log.h"
+#include "raft/storage/write_ahead_log.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/ensure.h"
-#include "core/random.h"
-#include "storage/record.h"
+#include "raft/core/ensure.h"
+#include "raft/core/random.h"
+#include "raft/storage/record.h"
 
 namespace raft::storage {
 namespace {

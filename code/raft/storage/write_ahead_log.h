@@ -18,14 +18,14 @@
 #include <tuple>
 #include <vector>
 
-#include "core/log.h"
-#include "node/effects.h"
-#include "storage/batch.h"
-#include "storage/disk.h"
-#include "storage/manifest.h"
-#include "storage/replay.h"
-#include "storage/segment.h"
-#include "storage/spare_segment.h"
+#include "raft/core/log.h"
+#include "raft/node/effects.h"
+#include "raft/storage/batch.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/manifest.h"
+#include "raft/storage/replay.h"
+#include "raft/storage/segment.h"
+#include "raft/storage/spare_segment.h"
 
 namespace raft::storage {
 

@@ -1,13 +1,13 @@
-#include "wire/datagram.h"
+#include "raft/wire/datagram.h"
 
 #include <array>
 #include <utility>
 #include <variant>
 
-#include "core/checksum.h"
-#include "node/message_fields.h"
-#include "storage/encoding.h"
-#include "wire/fields.h"
+#include "raft/core/checksum.h"
+#include "raft/node/message_fields.h"
+#include "raft/storage/encoding.h"
+#include "raft/wire/fields.h"
 
 namespace raft::wire {
 namespace {

@@ -20,8 +20,8 @@
 #include <string>
 #include <string_view>
 
-#include "node/any_message.h"
-#include "storage/segment.h"
+#include "raft/node/any_message.h"
+#include "raft/storage/segment.h"
 
 namespace raft::wire {
 

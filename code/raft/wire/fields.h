@@ -19,11 +19,11 @@
 #include <utility>
 #include <vector>
 
-#include "core/ensure.h"
-#include "core/log.h"
-#include "core/snapshot.h"
-#include "node/entries.h"
-#include "storage/encoding.h"
+#include "raft/core/ensure.h"
+#include "raft/core/log.h"
+#include "raft/core/snapshot.h"
+#include "raft/node/entries.h"
+#include "raft/storage/encoding.h"
 
 namespace raft::wire {
 

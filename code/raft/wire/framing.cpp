@@ -1,7 +1,7 @@
-#include "wire/framing.h"
+#include "raft/wire/framing.h"
 
-#include "core/ensure.h"
-#include "storage/encoding.h"
+#include "raft/core/ensure.h"
+#include "raft/storage/encoding.h"
 
 namespace raft::wire {
 

@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <string>
 
-#include "service/tls/tls_options.h"
+#include "raftd/tls/tls_options.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/app/config_file.h"
+#include "raftd/app/config_file.h"
 
 #include <fmt/format.h>
 #include <yaml-cpp/yaml.h>
@@ -14,8 +14,8 @@
 #include <system_error>
 #include <utility>
 
-#include "service/app/plain_yaml.h"
-#include "text/readable.h"
+#include "analysis/text/readable.h"
+#include "raftd/app/plain_yaml.h"
 
 namespace raft::service {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "service/app/option_table.h"
+#include "raftd/app/option_table.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/app/etcd_data.h"
+#include "raftd/app/etcd_data.h"
 
 #include <fmt/format.h>
 
@@ -6,7 +6,7 @@
 #include <system_error>
 #include <vector>
 
-#include "service/datadir/migration_hint.h"
+#include "raftd/datadir/migration_hint.h"
 
 namespace raft::service {
 namespace {

@@ -5,7 +5,7 @@
 #include <expected>
 #include <string>
 
-#include "service/app/options.h"
+#include "raftd/app/options.h"
 
 namespace raft::service {
 

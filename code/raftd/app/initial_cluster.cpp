@@ -1,4 +1,4 @@
-#include "service/app/initial_cluster.h"
+#include "raftd/app/initial_cluster.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <set>
 
-#include "service/datadir/identity.h"
-#include "storage/file_disk.h"
+#include "raft/storage/file_disk.h"
+#include "raftd/datadir/identity.h"
 
 namespace raft::service {
 namespace {

@@ -1,4 +1,4 @@
-#include "service/app/load_config.h"
+#include "raftd/app/load_config.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,8 +9,8 @@
 #include <ranges>
 #include <utility>
 
-#include "service/app/config_file.h"
-#include "text/readable.h"
+#include "analysis/text/readable.h"
+#include "raftd/app/config_file.h"
 
 namespace raft::service {
 namespace {

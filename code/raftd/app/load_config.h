@@ -12,8 +12,8 @@
 #include <string_view>
 #include <vector>
 
-#include "service/app/config.h"
-#include "service/app/option_table.h"
+#include "raftd/app/config.h"
+#include "raftd/app/option_table.h"
 
 namespace raft::service {
 

@@ -20,18 +20,18 @@
 #include <string_view>
 #include <vector>
 
-#include "service/app/etcd_data.h"
-#include "service/app/initial_cluster.h"
-#include "service/app/process.h"
-#include "service/app/supervisor.h"
-#include "service/base/log_line.h"
-#include "service/base/log_outputs.h"
-#include "service/commands/enable_auth.h"
-#include "service/commands/snapshot_command.h"
-#include "service/commands/wal_command.h"
-#include "service/datadir/new_beginning.h"
-#include "service/listener/listen_urls.h"
-#include "service/tls/certificates.h"
+#include "raftd/app/etcd_data.h"
+#include "raftd/app/initial_cluster.h"
+#include "raftd/app/process.h"
+#include "raftd/app/supervisor.h"
+#include "raftd/base/log_line.h"
+#include "raftd/base/log_outputs.h"
+#include "raftd/commands/enable_auth.h"
+#include "raftd/commands/snapshot_command.h"
+#include "raftd/commands/wal_command.h"
+#include "raftd/datadir/new_beginning.h"
+#include "raftd/listener/listen_urls.h"
+#include "raftd/tls/certificates.h"
 
 namespace raft::service {
 namespace {

@@ -1,4 +1,4 @@
-#include "service/app/option_help.h"
+#include "raftd/app/option_help.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "service/app/option_table.h"
-#include "text/readable.h"
+#include "analysis/text/readable.h"
+#include "raftd/app/option_table.h"
 
 namespace raft::service {
 namespace {

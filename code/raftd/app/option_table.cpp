@@ -1,4 +1,4 @@
-#include "service/app/option_table.h"
+#include "raftd/app/option_table.h"
 
 #include <fmt/format.h>
 
@@ -6,8 +6,8 @@
 #include <limits>
 #include <utility>
 
-#include "text/nearest_word.h"
-#include "text/readable.h"
+#include "analysis/text/nearest_word.h"
+#include "analysis/text/readable.h"
 
 namespace raft::service {
 namespace {

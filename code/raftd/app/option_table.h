@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "service/app/config.h"
-#include "service/app/option_value.h"
+#include "raftd/app/config.h"
+#include "raftd/app/option_value.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/app/option_value.h"
+#include "raftd/app/option_value.h"
 
 #include <arpa/inet.h>
 #include <fmt/format.h>
@@ -14,11 +14,11 @@
 #include <optional>
 #include <utility>
 
-#include "service/base/addresses.h"
-#include "service/base/duration.h"
-#include "text/nearest_word.h"
-#include "text/parse_integer.h"
-#include "text/readable.h"
+#include "analysis/text/nearest_word.h"
+#include "analysis/text/parse_integer.h"
+#include "analysis/text/readable.h"
+#include "raftd/base/addresses.h"
+#include "raftd/base/duration.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/app/options.h"
+#include "raftd/app/options.h"
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -14,15 +14,15 @@
 #include <system_error>
 #include <utility>
 
-#include "service/app/config.h"
-#include "service/app/load_config.h"
-#include "service/app/option_help.h"
-#include "service/app/option_table.h"
-#include "service/base/duration.h"
-#include "service/listener/listen_urls.h"
-#include "service/tls/certificate_dates.h"
-#include "text/parse_integer.h"
-#include "text/readable.h"
+#include "analysis/text/parse_integer.h"
+#include "analysis/text/readable.h"
+#include "raftd/app/config.h"
+#include "raftd/app/load_config.h"
+#include "raftd/app/option_help.h"
+#include "raftd/app/option_table.h"
+#include "raftd/base/duration.h"
+#include "raftd/listener/listen_urls.h"
+#include "raftd/tls/certificate_dates.h"
 
 namespace raft::service {
 namespace {

@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "service/base/log_line.h"
-#include "service/datadir/member_settings.h"
-#include "service/listener/client_limits.h"
-#include "service/tls/tls_files.h"
+#include "raftd/base/log_line.h"
+#include "raftd/datadir/member_settings.h"
+#include "raftd/listener/client_limits.h"
+#include "raftd/tls/tls_files.h"
 
 namespace raft::service {
 

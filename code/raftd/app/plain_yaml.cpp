@@ -1,4 +1,4 @@
-#include "service/app/plain_yaml.h"
+#include "raftd/app/plain_yaml.h"
 
 #include <fmt/format.h>
 #include <yaml-cpp/eventhandler.h>
@@ -10,10 +10,10 @@
 #include <sstream>
 #include <utility>
 
-#include "service/app/option_value.h"
-#include "text/byte_order_mark.h"
-#include "text/lines.h"
-#include "text/readable.h"
+#include "analysis/text/byte_order_mark.h"
+#include "analysis/text/lines.h"
+#include "analysis/text/readable.h"
+#include "raftd/app/option_value.h"
 
 namespace raft::service {
 namespace {

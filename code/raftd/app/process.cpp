@@ -1,4 +1,4 @@
-#include "service/app/process.h"
+#include "raftd/app/process.h"
 
 #include <grpcpp/health_check_service_interface.h>
 
@@ -8,16 +8,16 @@
 #include <utility>
 #include <vector>
 
-#include "service/http/http_interface.h"
-#include "service/listener/grpc_listener.h"
-#include "service/listener/wildcard.h"
-#include "service/metrics/metrics.h"
-#include "service/rpc/absent_services.h"
-#include "service/rpc/backend.h"
-#include "service/rpc/reflection_service.h"
-#include "service/rpc/services.h"
-#include "service/runtime/runtime.h"
-#include "service/shutdown/drain.h"
+#include "raftd/http/http_interface.h"
+#include "raftd/listener/grpc_listener.h"
+#include "raftd/listener/wildcard.h"
+#include "raftd/metrics/metrics.h"
+#include "raftd/rpc/absent_services.h"
+#include "raftd/rpc/backend.h"
+#include "raftd/rpc/reflection_service.h"
+#include "raftd/rpc/services.h"
+#include "raftd/runtime/runtime.h"
+#include "raftd/shutdown/drain.h"
 
 namespace raft::service {
 

@@ -7,8 +7,8 @@
 #include <memory>
 #include <string>
 
-#include "service/app/options.h"
-#include "service/base/tasks.h"
+#include "raftd/app/options.h"
+#include "raftd/base/tasks.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/app/supervisor.h"
+#include "raftd/app/supervisor.h"
 
 #include <sys/socket.h>
 #include <sys/un.h>
@@ -7,7 +7,7 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "storage/file_disk.h"
+#include "raft/storage/file_disk.h"
 
 namespace raft::service {
 

@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "service/app/option_table.h"
-#include "service/base/duration.h"
+#include "raftd/app/option_table.h"
+#include "raftd/base/duration.h"
 
 namespace raft::service {
 namespace {

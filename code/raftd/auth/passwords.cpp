@@ -1,4 +1,4 @@
-#include "service/auth/passwords.h"
+#include "raftd/auth/passwords.h"
 
 #include <crypt.h>
 #include <openssl/crypto.h>
@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/ensure.h"
+#include "raft/core/ensure.h"
 
 namespace raft::service {
 namespace {

@@ -15,7 +15,7 @@
 #include <thread>
 #include <utility>
 
-#include "service/base/tasks.h"
+#include "raftd/base/tasks.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/auth/signing_key.h"
+#include "raftd/auth/signing_key.h"
 
 #include <fmt/format.h>
 #include <jansson.h>
@@ -23,7 +23,7 @@ extern "C" {
 #include <system_error>
 #include <utility>
 
-#include "core/ensure.h"
+#include "raft/core/ensure.h"
 
 namespace raft::service {
 namespace {

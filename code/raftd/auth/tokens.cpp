@@ -1,4 +1,4 @@
-#include "service/auth/tokens.h"
+#include "raftd/auth/tokens.h"
 
 #include <openssl/evp.h>
 #include <openssl/rand.h>
@@ -7,8 +7,8 @@
 #include <array>
 #include <cstddef>
 
-#include "core/ensure.h"
-#include "service/base/sha256.h"
+#include "raft/core/ensure.h"
+#include "raftd/base/sha256.h"
 
 namespace raft::service {
 namespace {

@@ -2,7 +2,7 @@
 /// @file
 /// Issues and checks the tokens that clients get for their passwords. A *simple* token is random,
 /// and the replicated state maps its hash to a user. A *JSON Web Token* names the user itself, and
-/// is signed (service/auth/web_tokens.h). No token is ever logged or stored.
+/// is signed (raftd/auth/web_tokens.h). No token is ever logged or stored.
 
 #include <chrono>
 #include <cstdint>
@@ -14,8 +14,8 @@
 #include <string_view>
 #include <utility>
 
-#include "member/request.h"
-#include "service/auth/web_tokens.h"
+#include "raftd/auth/web_tokens.h"
+#include "raftd/member/request.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/auth/web_tokens.h"
+#include "raftd/auth/web_tokens.h"
 
 #include <fmt/format.h>
 #include <jansson.h>
@@ -8,10 +8,10 @@
 #include <memory>
 #include <system_error>
 
-#include "service/base/addresses.h"
-#include "service/base/duration.h"
-#include "service/base/log_line.h"
-#include "service/tls/tls_files.h"
+#include "raftd/base/addresses.h"
+#include "raftd/base/duration.h"
+#include "raftd/base/log_line.h"
+#include "raftd/tls/tls_files.h"
 
 namespace raft::service {
 namespace {

@@ -17,8 +17,8 @@
 #include <utility>
 #include <vector>
 
-#include "security/caller.h"
-#include "service/auth/signing_key.h"
+#include "raftd/auth/signing_key.h"
+#include "raftd/security/caller.h"
 
 namespace raft::service {
 

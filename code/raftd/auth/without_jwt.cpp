@@ -1,6 +1,6 @@
 // Takes the place of web_tokens.cpp and signing_key.cpp in a build without libjose.
 
-#include "service/auth/web_tokens.h"
+#include "raftd/auth/web_tokens.h"
 
 namespace raft::service {
 

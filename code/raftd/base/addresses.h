@@ -2,7 +2,7 @@
 /// @file
 /// Makes the member's address book and URL functions available in namespace `service`.
 
-#include "member/address_book.h"
+#include "raftd/member/address_book.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/base/log_line.h"
+#include "raftd/base/log_line.h"
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
@@ -8,8 +8,8 @@
 #include <string>
 #include <utility>
 
-#include "service/base/log_outputs.h"
-#include "text/readable.h"
+#include "analysis/text/readable.h"
+#include "raftd/base/log_outputs.h"
 
 namespace raft::service {
 namespace {

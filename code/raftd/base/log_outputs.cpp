@@ -1,4 +1,4 @@
-#include "service/base/log_outputs.h"
+#include "raftd/base/log_outputs.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -19,7 +19,7 @@
 #include <thread>
 #include <utility>
 
-#include "service/base/log_line.h"
+#include "raftd/base/log_line.h"
 
 namespace raft::service {
 namespace {

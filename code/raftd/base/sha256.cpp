@@ -1,8 +1,8 @@
-#include "service/base/sha256.h"
+#include "raftd/base/sha256.h"
 
 #include <openssl/evp.h>
 
-#include "core/ensure.h"
+#include "raft/core/ensure.h"
 
 namespace raft::service {
 

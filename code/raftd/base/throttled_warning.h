@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "service/base/log_line.h"
+#include "raftd/base/log_line.h"
 
 namespace raft::service {
 

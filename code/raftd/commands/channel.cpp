@@ -1,8 +1,8 @@
-#include "service/commands/channel.h"
+#include "raftd/commands/channel.h"
 
 #include <grpcpp/create_channel.h>
 
-#include "service/tls/credentials.h"
+#include "raftd/tls/credentials.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/commands/enable_auth.h"
+#include "raftd/commands/enable_auth.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -21,13 +21,13 @@
 #include <memory>
 #include <string>
 
-#include "core/ensure.h"
-#include "service/commands/login.h"
-#include "service/commands/channel.h"
-#include "service/commands/endpoint.h"
-#include "service/datadir/directories.h"
-#include "storage/file_disk.h"
-#include "store/error.h"
+#include "raft/core/ensure.h"
+#include "raftd/commands/login.h"
+#include "raftd/commands/channel.h"
+#include "raftd/commands/endpoint.h"
+#include "raftd/datadir/directories.h"
+#include "raft/storage/file_disk.h"
+#include "raftd/store/error.h"
 
 namespace raft::service {
 namespace {

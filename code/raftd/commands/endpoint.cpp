@@ -1,10 +1,10 @@
-#include "service/commands/endpoint.h"
+#include "raftd/commands/endpoint.h"
 
 #include <CLI/CLI.hpp>
 
-#include "service/base/addresses.h"
-#include "service/commands/channel.h"
-#include "service/tls/tls_context.h"
+#include "raftd/base/addresses.h"
+#include "raftd/commands/channel.h"
+#include "raftd/tls/tls_context.h"
 
 namespace raft::service {
 

@@ -8,7 +8,7 @@
 #include <memory>
 #include <string>
 
-#include "service/tls/tls_files.h"
+#include "raftd/tls/tls_files.h"
 
 namespace CLI {
 class App;

@@ -1,4 +1,4 @@
-#include "service/commands/login.h"
+#include "raftd/commands/login.h"
 
 #include <fmt/format.h>
 #include <grpcpp/client_context.h>
@@ -10,8 +10,8 @@
 #include <cstddef>
 #include <fstream>
 
-#include "service/commands/channel.h"
-#include "store/error.h"
+#include "raftd/commands/channel.h"
+#include "raftd/store/error.h"
 
 namespace raft::service {
 namespace {

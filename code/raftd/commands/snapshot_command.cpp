@@ -1,4 +1,4 @@
-#include "service/commands/snapshot_command.h"
+#include "raftd/commands/snapshot_command.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -19,19 +19,19 @@
 #include <utility>
 #include <vector>
 
-#include "service/base/addresses.h"
-#include "service/commands/channel.h"
-#include "service/commands/endpoint.h"
-#include "service/commands/login.h"
-#include "service/commands/shell_command.h"
-#include "service/datadir/backup.h"
-#include "service/datadir/data_directory.h"
-#include "service/datadir/directories.h"
-#include "service/datadir/new_beginning.h"
-#include "service/datadir/restore_marker.h"
-#include "service/datadir/revision_bump.h"
-#include "storage/file_disk.h"
-#include "text/parse_integer.h"
+#include "analysis/text/parse_integer.h"
+#include "raft/storage/file_disk.h"
+#include "raftd/base/addresses.h"
+#include "raftd/commands/channel.h"
+#include "raftd/commands/endpoint.h"
+#include "raftd/commands/login.h"
+#include "raftd/commands/shell_command.h"
+#include "raftd/datadir/backup.h"
+#include "raftd/datadir/data_directory.h"
+#include "raftd/datadir/directories.h"
+#include "raftd/datadir/new_beginning.h"
+#include "raftd/datadir/restore_marker.h"
+#include "raftd/datadir/revision_bump.h"
 
 namespace raft::service {
 namespace {

@@ -1,4 +1,4 @@
-#include "service/commands/wal_command.h"
+#include "raftd/commands/wal_command.h"
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -11,10 +11,10 @@
 #include <string_view>
 #include <system_error>
 
-#include "service/datadir/data_directory.h"
-#include "service/datadir/identity.h"
-#include "service/datadir/recover_member.h"
-#include "storage/file_disk.h"
+#include "raft/storage/file_disk.h"
+#include "raftd/datadir/data_directory.h"
+#include "raftd/datadir/identity.h"
+#include "raftd/datadir/recover_member.h"
 
 namespace raft::service {
 namespace {

@@ -1,4 +1,4 @@
-#include "service/datadir/backup.h"
+#include "raftd/datadir/backup.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -12,11 +12,11 @@
 #include <system_error>
 #include <utility>
 
-#include "service/base/sha256.h"
-#include "service/datadir/migration_hint.h"
-#include "storage/disk.h"
-#include "storage/encoding.h"
-#include "storage/file_disk.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/encoding.h"
+#include "raft/storage/file_disk.h"
+#include "raftd/base/sha256.h"
+#include "raftd/datadir/migration_hint.h"
 
 namespace raft::service {
 namespace {

@@ -12,8 +12,8 @@
 #include <expected>
 #include <string>
 
-#include "security/guarded_image.h"
-#include "security/guarded_store.h"
+#include "raftd/security/guarded_image.h"
+#include "raftd/security/guarded_store.h"
 
 namespace raft::service {
 

@@ -1,18 +1,18 @@
-#include "service/datadir/data_directory.h"
+#include "raftd/datadir/data_directory.h"
 
 #include <algorithm>
 #include <cstdint>
 #include <string_view>
 #include <utility>
 
-#include "net/incarnations_file.h"
-#include "net/log_inventory.h"
-#include "net/marker_file.h"
-#include "service/datadir/directories.h"
-#include "service/datadir/migration_hint.h"
-#include "service/datadir/restore_marker.h"
-#include "service/datadir/small_file.h"
-#include "storage/snapshot_file.h"
+#include "raft/net/incarnations_file.h"
+#include "raft/net/log_inventory.h"
+#include "raft/net/marker_file.h"
+#include "raft/storage/snapshot_file.h"
+#include "raftd/datadir/directories.h"
+#include "raftd/datadir/migration_hint.h"
+#include "raftd/datadir/restore_marker.h"
+#include "raftd/datadir/small_file.h"
 
 namespace raft::service {
 namespace {

@@ -11,9 +11,9 @@
 #include <optional>
 #include <string>
 
-#include "net/incarnations_file.h"
-#include "service/datadir/identity.h"
-#include "storage/file_disk.h"
+#include "raft/net/incarnations_file.h"
+#include "raft/storage/file_disk.h"
+#include "raftd/datadir/identity.h"
 
 namespace raft::service {
 

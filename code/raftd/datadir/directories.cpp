@@ -1,4 +1,4 @@
-#include "service/datadir/directories.h"
+#include "raftd/datadir/directories.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -8,7 +8,7 @@
 #include <cerrno>
 #include <system_error>
 
-#include "storage/file_disk.h"
+#include "raft/storage/file_disk.h"
 
 namespace raft::service {
 namespace {

@@ -1,12 +1,12 @@
-#include "service/datadir/identity.h"
+#include "raftd/datadir/identity.h"
 
 #include <string_view>
 #include <utility>
 
-#include "core/checksum.h"
-#include "core/roster.h"
-#include "service/datadir/small_file.h"
-#include "storage/encoding.h"
+#include "raft/core/checksum.h"
+#include "raft/core/roster.h"
+#include "raft/storage/encoding.h"
+#include "raftd/datadir/small_file.h"
 
 namespace raft::service {
 namespace {

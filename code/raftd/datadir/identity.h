@@ -9,11 +9,11 @@
 #include <string>
 #include <string_view>
 
-#include "coordination/incarnations.h"
-#include "core/vocabulary.h"
-#include "service/base/addresses.h"
-#include "storage/file_disk.h"
-#include "storage/segment.h"
+#include "raft/coordination/incarnations.h"
+#include "raft/core/vocabulary.h"
+#include "raft/storage/file_disk.h"
+#include "raft/storage/segment.h"
+#include "raftd/base/addresses.h"
 
 namespace raft::service {
 

@@ -7,18 +7,18 @@
 #include <string>
 #include <vector>
 
-#include "member/settings.h"
-#include "node/setup.h"
-#include "service/auth/tokens.h"
-#include "service/base/addresses.h"
-#include "service/base/tasks.h"
-#include "service/tls/tls_files.h"
+#include "raft/node/setup.h"
+#include "raftd/auth/tokens.h"
+#include "raftd/base/addresses.h"
+#include "raftd/base/tasks.h"
+#include "raftd/member/settings.h"
+#include "raftd/tls/tls_files.h"
 
 namespace raft::service {
 
 struct MemberSettings {
   std::string directory = {};  ///< the data directory
-  // These three matter only at the first start (service/datadir/identity.h).
+  // These three matter only at the first start (raftd/datadir/identity.h).
   AddressBook book = {};
   ServerId me = {};
   bool joins = false;  ///< it was added to a running cluster, some of whose members are in `book`

@@ -1,4 +1,4 @@
-#include "service/datadir/new_beginning.h"
+#include "raftd/datadir/new_beginning.h"
 
 #include <fmt/format.h>
 
@@ -8,18 +8,18 @@
 #include <utility>
 #include <vector>
 
-#include "membership/configuration.h"
-#include "net/incarnations_file.h"
-#include "net/marker_file.h"
-#include "security/guarded_image.h"
-#include "service/datadir/data_directory.h"
-#include "service/datadir/revision_bump.h"
-#include "service/datadir/small_file.h"
-#include "storage/file_disk.h"
-#include "storage/manifest.h"
-#include "storage/saved_state.h"
-#include "storage/snapshot_file.h"
-#include "storage/snapshot_recovery.h"
+#include "raft/membership/configuration.h"
+#include "raft/net/incarnations_file.h"
+#include "raft/net/marker_file.h"
+#include "raft/storage/file_disk.h"
+#include "raft/storage/manifest.h"
+#include "raft/storage/saved_state.h"
+#include "raft/storage/snapshot_file.h"
+#include "raft/storage/snapshot_recovery.h"
+#include "raftd/datadir/data_directory.h"
+#include "raftd/datadir/revision_bump.h"
+#include "raftd/datadir/small_file.h"
+#include "raftd/security/guarded_image.h"
 
 namespace raft::service {
 namespace {

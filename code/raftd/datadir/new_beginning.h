@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "security/guarded_store.h"
-#include "service/datadir/identity.h"
-#include "service/datadir/member_settings.h"
+#include "raftd/datadir/identity.h"
+#include "raftd/datadir/member_settings.h"
+#include "raftd/security/guarded_store.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/datadir/recover_member.h"
+#include "raftd/datadir/recover_member.h"
 
 #include <fmt/format.h>
 
@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <random>
 
-#include "net/marker_file.h"
-#include "service/datadir/data_directory.h"
-#include "storage/simulated_disk.h"
+#include "raft/net/marker_file.h"
+#include "raft/storage/simulated_disk.h"
+#include "raftd/datadir/data_directory.h"
 
 namespace raft::service {
 namespace {

@@ -6,10 +6,10 @@
 #include <memory>
 #include <string>
 
-#include "member/member.h"
-#include "service/datadir/identity.h"
-#include "service/datadir/member_settings.h"
-#include "storage/file_disk.h"
+#include "raft/storage/file_disk.h"
+#include "raftd/datadir/identity.h"
+#include "raftd/datadir/member_settings.h"
+#include "raftd/member/member.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/datadir/restore_marker.h"
+#include "raftd/datadir/restore_marker.h"
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "net/marker_file.h"
-#include "service/datadir/data_directory.h"
-#include "service/datadir/small_file.h"
+#include "raft/net/marker_file.h"
+#include "raftd/datadir/data_directory.h"
+#include "raftd/datadir/small_file.h"
 
 namespace raft::service {
 namespace {

@@ -7,7 +7,7 @@
 #include <expected>
 #include <string>
 
-#include "storage/file_disk.h"
+#include "raft/storage/file_disk.h"
 
 namespace raft::service {
 

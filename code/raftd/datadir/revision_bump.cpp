@@ -1,8 +1,8 @@
-#include "service/datadir/revision_bump.h"
+#include "raftd/datadir/revision_bump.h"
 
 #include <fmt/format.h>
 
-#include "service/datadir/backup.h"
+#include "raftd/datadir/backup.h"
 
 namespace raft::service {
 namespace {

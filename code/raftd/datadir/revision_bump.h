@@ -7,7 +7,7 @@
 #include <expected>
 #include <string>
 
-#include "security/guarded_store.h"
+#include "raftd/security/guarded_store.h"
 
 namespace raft::service {
 

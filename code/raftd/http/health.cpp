@@ -1,4 +1,4 @@
-#include "service/http/health.h"
+#include "raftd/http/health.h"
 
 #include <fmt/format.h>
 
@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "service/base/log_line.h"
+#include "raftd/base/log_line.h"
 
 namespace raft::service {
 namespace {

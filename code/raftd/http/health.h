@@ -10,8 +10,8 @@
 #include <memory>
 #include <string_view>
 
-#include "service/http/http_listener.h"
-#include "service/runtime/runtime.h"
+#include "raftd/http/http_listener.h"
+#include "raftd/runtime/runtime.h"
 
 namespace raft::service {
 

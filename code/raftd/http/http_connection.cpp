@@ -1,4 +1,4 @@
-#include "service/http/http_connection.h"
+#include "raftd/http/http_connection.h"
 
 #include <fmt/format.h>
 
@@ -17,11 +17,11 @@
 #include <optional>
 #include <tuple>
 
-#include "service/http/http_exchange.h"
-#include "service/http/http_headers.h"
-#include "service/listener/acceptor.h"
-#include "service/listener/complaint.h"
-#include "store/error.h"
+#include "raftd/http/http_exchange.h"
+#include "raftd/http/http_headers.h"
+#include "raftd/listener/acceptor.h"
+#include "raftd/listener/complaint.h"
+#include "raftd/store/error.h"
 
 namespace raft::service {
 namespace {

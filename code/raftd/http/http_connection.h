@@ -8,9 +8,9 @@
 #include <set>
 #include <utility>
 
-#include "service/base/throttled_warning.h"
-#include "service/http/http_listener.h"
-#include "service/http/http_stream.h"
+#include "raftd/base/throttled_warning.h"
+#include "raftd/http/http_listener.h"
+#include "raftd/http/http_stream.h"
 
 namespace raft::service {
 

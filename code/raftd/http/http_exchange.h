@@ -13,8 +13,8 @@
 #include <string>
 #include <string_view>
 
-#include "service/http/http_headers.h"
-#include "service/http/http_listener.h"
+#include "raftd/http/http_headers.h"
+#include "raftd/http/http_listener.h"
 
 namespace raft::service {
 

@@ -15,7 +15,7 @@
 #include <string>
 #include <string_view>
 
-#include "service/http/http_listener.h"
+#include "raftd/http/http_listener.h"
 
 namespace raft::service {
 

@@ -1,15 +1,15 @@
-#include "service/http/http_interface.h"
+#include "raftd/http/http_interface.h"
 
 #include <algorithm>
 #include <array>
 #include <utility>
 
-#include "member/authorization.h"
-#include "service/http/health.h"
-#include "service/http/live_page.h"
-#include "service/http/openapi.h"
-#include "service/rpc/services.h"
-#include "service/rpc/translation.h"
+#include "raftd/http/health.h"
+#include "raftd/http/live_page.h"
+#include "raftd/http/openapi.h"
+#include "raftd/member/authorization.h"
+#include "raftd/rpc/services.h"
+#include "raftd/rpc/translation.h"
 
 namespace raft::service {
 namespace {

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "service/http/json_gateway.h"
-#include "service/http/metrics.h"
-#include "service/runtime/runtime.h"
+#include "raftd/http/json_gateway.h"
+#include "raftd/http/metrics.h"
+#include "raftd/runtime/runtime.h"
 
 namespace raft::service {
 

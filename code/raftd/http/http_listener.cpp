@@ -1,4 +1,4 @@
-#include "service/http/http_listener.h"
+#include "raftd/http/http_listener.h"
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -11,9 +11,9 @@
 #include <thread>
 #include <utility>
 
-#include "service/http/http_connection.h"
-#include "service/http/http_tls.h"
-#include "service/listener/acceptor.h"
+#include "raftd/http/http_connection.h"
+#include "raftd/http/http_tls.h"
+#include "raftd/listener/acceptor.h"
 
 namespace raft::service {
 

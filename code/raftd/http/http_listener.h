@@ -19,9 +19,9 @@
 #include <string_view>
 #include <vector>
 
-#include "member/client_connection.h"
-#include "service/listener/http_handoff.h"
-#include "service/tls/tls_files.h"
+#include "raftd/listener/http_handoff.h"
+#include "raftd/member/client_connection.h"
+#include "raftd/tls/tls_files.h"
 
 namespace raft::service {
 

@@ -10,8 +10,8 @@
 #include <string>
 #include <utility>
 
-#include "service/listener/acceptor.h"
-#include "service/tls/tls_stream.h"
+#include "raftd/listener/acceptor.h"
+#include "raftd/tls/tls_stream.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/http/http_tls.h"
+#include "raftd/http/http_tls.h"
 
 #include <openssl/ssl.h>
 

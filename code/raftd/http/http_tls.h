@@ -6,8 +6,8 @@
 #include <memory>
 #include <utility>
 
-#include "service/tls/tls_files.h"
-#include "service/tls/tls_policy.h"
+#include "raftd/tls/tls_files.h"
+#include "raftd/tls/tls_policy.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/http/json_gateway.h"
+#include "raftd/http/json_gateway.h"
 
 #include <fmt/format.h>
 #include <google/protobuf/util/json_util.h>
@@ -17,11 +17,11 @@
 #include <utility>
 #include <vector>
 
-#include "core/ensure.h"
-#include "service/base/throttled_warning.h"
-#include "service/http/json_requests.h"
-#include "service/listener/client_call.h"
-#include "service/rpc/translation.h"
+#include "raft/core/ensure.h"
+#include "raftd/base/throttled_warning.h"
+#include "raftd/http/json_requests.h"
+#include "raftd/listener/client_call.h"
+#include "raftd/rpc/translation.h"
 
 namespace raft::service {
 namespace {

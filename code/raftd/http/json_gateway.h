@@ -10,8 +10,8 @@
 #include <memory>
 #include <string>
 
-#include "service/http/http_listener.h"
-#include "service/http/http_paths.h"
+#include "raftd/http/http_listener.h"
+#include "raftd/http/http_paths.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/http/json_requests.h"
+#include "raftd/http/json_requests.h"
 
 #include <fmt/format.h>
 #include <google/protobuf/util/json_util.h>
@@ -9,9 +9,9 @@
 #include <string>
 #include <utility>
 
-#include "service/base/throttled_warning.h"
-#include "store/error.h"
-#include "text/readable.h"
+#include "analysis/text/readable.h"
+#include "raftd/base/throttled_warning.h"
+#include "raftd/store/error.h"
 
 namespace raft::service {
 namespace {

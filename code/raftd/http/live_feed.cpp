@@ -1,4 +1,4 @@
-#include "service/http/live_feed.h"
+#include "raftd/http/live_feed.h"
 
 #include <cstddef>
 #include <mutex>
@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "rendering/annotated.h"
+#include "analysis/rendering/annotated.h"
 
 namespace raft::service {
 namespace {

@@ -1,12 +1,12 @@
 #pragma once
 /// @file
-/// A member's part of the run, told to a page that draws it while it goes on (code/live). Each
+/// A member's part of the run, told to a page that draws it while it goes on (code/web/live). Each
 /// server-sent event is a line as in trace/json_lines.h, with the words that our renderers have.
 
 #include <memory>
 
-#include "service/http/http_listener.h"
-#include "service/tracing/recorder.h"
+#include "raftd/http/http_listener.h"
+#include "raftd/tracing/recorder.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/http/live_page.h"
+#include "raftd/http/live_page.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -7,13 +7,13 @@
 #include <variant>
 #include <vector>
 
-#include "member/authorization.h"
-#include "service/http/json_gateway.h"
-#include "service/http/live_feed.h"
-#include "service/rpc/translation.h"
+#include "raftd/http/json_gateway.h"
+#include "raftd/http/live_feed.h"
+#include "raftd/member/authorization.h"
+#include "raftd/rpc/translation.h"
 
 namespace raft {
-std::string_view live_page();  // made by code/live/CMakeLists.txt
+std::string_view live_page();  // made by code/web/live/CMakeLists.txt
 }  // namespace raft
 
 namespace raft::service {

@@ -1,13 +1,13 @@
 #pragma once
 /// @file
-/// The page that shows the running cluster (code/live), and what it asks for. It is one page of one
-/// member, and hears all of them: so it goes on when the member is killed that it came from.
+/// The page that shows the running cluster (code/web/live), and what it asks for. It is one page of
+/// one member, and hears all of them: so it goes on when the member is killed that it came from.
 
 #include <memory>
 #include <string_view>
 
-#include "service/http/http_listener.h"
-#include "service/runtime/runtime.h"
+#include "raftd/http/http_listener.h"
+#include "raftd/runtime/runtime.h"
 
 namespace raft::service {
 

@@ -1,12 +1,12 @@
-#include "service/http/metrics.h"
+#include "raftd/http/metrics.h"
 
 #include <prometheus/text_serializer.h>
 
 #include <string>
 #include <utility>
 
-#include "service/metrics/metrics.h"
-#include "service/metrics/sampled_metrics.h"
+#include "raftd/metrics/metrics.h"
+#include "raftd/metrics/sampled_metrics.h"
 
 namespace raft::service {
 

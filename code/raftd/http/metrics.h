@@ -6,9 +6,9 @@
 #include <mutex>
 #include <vector>
 
-#include "net/event_loop.h"
-#include "service/http/http_listener.h"
-#include "service/runtime/runtime.h"
+#include "raft/net/event_loop.h"
+#include "raftd/http/http_listener.h"
+#include "raftd/runtime/runtime.h"
 
 namespace raft::service {
 

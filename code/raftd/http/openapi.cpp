@@ -1,8 +1,8 @@
-#include "service/http/openapi.h"
+#include "raftd/http/openapi.h"
 
 #include <nlohmann/json.hpp>
 
-#include "service/http/http_paths.h"
+#include "raftd/http/http_paths.h"
 
 namespace raft::service {
 namespace {

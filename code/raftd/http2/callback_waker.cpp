@@ -1,4 +1,4 @@
-#include "service/http2/callback_waker.h"
+#include "raftd/http2/callback_waker.h"
 
 #include <grpcpp/generic/generic_stub.h>
 #include <grpcpp/grpcpp.h>

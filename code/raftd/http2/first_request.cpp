@@ -1,4 +1,4 @@
-#include "service/http2/first_request.h"
+#include "raftd/http2/first_request.h"
 
 #include <grpcpp/grpcpp.h>
 
@@ -13,8 +13,8 @@
 #include <tuple>
 #include <utility>
 
-#include "service/http2/frames.h"
-#include "service/http2/request_scanner.h"
+#include "raftd/http2/frames.h"
+#include "raftd/http2/request_scanner.h"
 
 namespace raft::service {
 namespace {

@@ -1,4 +1,4 @@
-#include "service/http2/request_scanner.h"
+#include "raftd/http2/request_scanner.h"
 
 #include <algorithm>
 #include <utility>

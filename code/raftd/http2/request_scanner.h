@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-#include "service/http2/frames.h"
+#include "raftd/http2/frames.h"
 
 namespace raft::service::http2 {
 

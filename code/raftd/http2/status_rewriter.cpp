@@ -1,4 +1,4 @@
-#include "service/http2/status_rewriter.h"
+#include "raftd/http2/status_rewriter.h"
 
 namespace raft::service::http2 {
 namespace {

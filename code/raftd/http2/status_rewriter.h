@@ -10,8 +10,8 @@
 #include <span>
 #include <string_view>
 
-#include "service/http2/frames.h"
-#include "service/http2/request_scanner.h"
+#include "raftd/http2/frames.h"
+#include "raftd/http2/request_scanner.h"
 
 namespace raft::service::http2 {
 

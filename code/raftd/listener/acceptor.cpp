@@ -1,4 +1,4 @@
-#include "service/listener/acceptor.h"
+#include "raftd/listener/acceptor.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -19,9 +19,9 @@
 #include <thread>
 #include <utility>
 
-#include "service/base/log_line.h"
-#include "service/listener/complaint.h"
-#include "service/tls/tls_relay.h"
+#include "raftd/base/log_line.h"
+#include "raftd/listener/complaint.h"
+#include "raftd/tls/tls_relay.h"
 
 namespace raft::service {
 namespace {

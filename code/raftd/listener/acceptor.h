@@ -18,7 +18,7 @@
 #include <set>
 #include <string>
 
-#include "service/base/throttled_warning.h"
+#include "raftd/base/throttled_warning.h"
 
 namespace raft::service {
 

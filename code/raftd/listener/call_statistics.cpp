@@ -1,4 +1,4 @@
-#include "service/listener/call_statistics.h"
+#include "raftd/listener/call_statistics.h"
 
 #include <grpc/grpc.h>
 #include <grpc/support/alloc.h>
@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "service/tls/tls_relay.h"
+#include "raftd/tls/tls_relay.h"
 
 namespace raft::service {
 namespace {

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "service/listener/cancellations.h"
+#include "raftd/listener/cancellations.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/listener/cancellations.h"
+#include "raftd/listener/cancellations.h"
 
 #include <algorithm>
 #include <chrono>

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "service/base/tasks.h"
+#include "raftd/base/tasks.h"
 
 namespace raft::service {
 

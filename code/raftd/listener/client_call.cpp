@@ -1,13 +1,13 @@
-#include "service/listener/client_call.h"
+#include "raftd/listener/client_call.h"
 
 #include <fmt/format.h>
 
 #include <chrono>
 #include <utility>
 
-#include "service/base/log_line.h"
-#include "service/tls/tls_relay.h"
-#include "store/error.h"
+#include "raftd/base/log_line.h"
+#include "raftd/store/error.h"
+#include "raftd/tls/tls_relay.h"
 
 namespace raft::service {
 namespace {

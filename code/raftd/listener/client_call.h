@@ -1,6 +1,6 @@
 #pragma once
 /// @file
-/// Every call of a client is counted (service/listener/admission.h) for as long as gRPC keeps it.
+/// Every call of a client is counted (raftd/listener/admission.h) for as long as gRPC keeps it.
 
 #include <google/protobuf/message.h>
 #include <grpcpp/server_context.h>
@@ -16,11 +16,11 @@
 #include <string_view>
 #include <unordered_map>
 
-#include "member/client_connection.h"
-#include "service/base/throttled_warning.h"
-#include "service/listener/admission.h"
-#include "service/listener/cancellations.h"
-#include "service/metrics/grpc_metrics.h"
+#include "raftd/base/throttled_warning.h"
+#include "raftd/listener/admission.h"
+#include "raftd/listener/cancellations.h"
+#include "raftd/member/client_connection.h"
+#include "raftd/metrics/grpc_metrics.h"
 
 namespace raft::service {
 

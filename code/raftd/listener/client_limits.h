@@ -1,7 +1,7 @@
 #pragma once
 /// @file
 /// What a client can take of this process, who speaks gRPC; of one who speaks HTTP see
-/// service/http/http_listener.h. Where etcd has such a limit, there is an option of the same name.
+/// raftd/http/http_listener.h. Where etcd has such a limit, there is an option of the same name.
 
 #include <chrono>
 #include <cstdint>

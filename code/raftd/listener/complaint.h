@@ -5,7 +5,7 @@
 namespace raft::service {
 
 /// The acceptor of the port at which this open connection came in warns its machine
-/// (service/listener/acceptor.h). Nothing happens if there is none. From any thread.
+/// (raftd/listener/acceptor.h). Nothing happens if there is none. From any thread.
 void complain_of(int file);
 
 }  // namespace raft::service

@@ -1,4 +1,4 @@
-#include "service/listener/connection_router.h"
+#include "raftd/listener/connection_router.h"
 
 #include <algorithm>
 #include <array>
@@ -9,7 +9,7 @@
 #include <tuple>
 #include <utility>
 
-#include "service/listener/acceptor.h"
+#include "raftd/listener/acceptor.h"
 
 namespace raft::service {
 namespace {

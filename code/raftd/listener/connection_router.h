@@ -7,9 +7,9 @@
 #include <functional>
 #include <memory>
 
-#include "service/listener/client_protocol.h"
-#include "service/tls/tls_policy.h"
-#include "service/tls/tls_stream.h"
+#include "raftd/listener/client_protocol.h"
+#include "raftd/tls/tls_policy.h"
+#include "raftd/tls/tls_stream.h"
 
 namespace raft::service {
 

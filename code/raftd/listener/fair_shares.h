@@ -11,7 +11,7 @@
 #include <string>
 #include <utility>
 
-#include "service/base/tasks.h"
+#include "raftd/base/tasks.h"
 
 namespace raft::service {
 

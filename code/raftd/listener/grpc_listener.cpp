@@ -1,4 +1,4 @@
-#include "service/listener/grpc_listener.h"
+#include "raftd/listener/grpc_listener.h"
 
 #include <fmt/format.h>
 #include <grpcpp/grpcpp.h>
@@ -21,14 +21,14 @@
 #include <system_error>
 #include <utility>
 
-#include "service/base/log_line.h"
-#include "service/http2/callback_waker.h"
-#include "service/http2/first_request.h"
-#include "service/listener/client_call.h"
-#include "service/listener/connection_router.h"
-#include "service/listener/header_probe.h"
-#include "service/tls/tls_policy.h"
-#include "service/tls/tls_relay.h"
+#include "raftd/base/log_line.h"
+#include "raftd/http2/callback_waker.h"
+#include "raftd/http2/first_request.h"
+#include "raftd/listener/client_call.h"
+#include "raftd/listener/connection_router.h"
+#include "raftd/listener/header_probe.h"
+#include "raftd/tls/tls_policy.h"
+#include "raftd/tls/tls_relay.h"
 
 namespace raft::service {
 namespace {
@@ -76,7 +76,7 @@ void limit(grpc::ServerBuilder& builder, const GrpcListener::Settings& settings)
   builder.AddChannelArgument(GRPC_ARG_ENABLE_PER_MESSAGE_COMPRESSION, 0);  // an unused filter
   builder.SetCompressionAlgorithmSupportStatus(GRPC_COMPRESS_DEFLATE, false);
   builder.SetCompressionAlgorithmSupportStatus(GRPC_COMPRESS_GZIP, false);
-  builder.AddChannelArgument(GRPC_ARG_HTTP2_BDP_PROBE, 0);  // service/commands/channel.cpp says why
+  builder.AddChannelArgument(GRPC_ARG_HTTP2_BDP_PROBE, 0);  // raftd/commands/channel.cpp says why
   builder.AddChannelArgument(GRPC_ARG_HTTP2_STREAM_LOOKAHEAD_BYTES, most_bytes);
 }
 

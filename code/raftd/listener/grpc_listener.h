@@ -18,13 +18,13 @@
 #include <thread>
 #include <vector>
 
-#include "service/base/throttled_warning.h"
-#include "service/listener/acceptor.h"
-#include "service/listener/call_statistics.h"
-#include "service/listener/client_limits.h"
-#include "service/listener/http_handoff.h"
-#include "service/tls/tls_context.h"
-#include "service/tls/tls_files.h"
+#include "raftd/base/throttled_warning.h"
+#include "raftd/listener/acceptor.h"
+#include "raftd/listener/call_statistics.h"
+#include "raftd/listener/client_limits.h"
+#include "raftd/listener/http_handoff.h"
+#include "raftd/tls/tls_context.h"
+#include "raftd/tls/tls_files.h"
 
 namespace raft::service {
 

@@ -13,8 +13,8 @@
 #include <cstdint>
 #include <utility>
 
-#include "core/ensure.h"
-#include "service/listener/complaint.h"
+#include "raft/core/ensure.h"
+#include "raftd/listener/complaint.h"
 
 #define BEGIN_FRAME                                                        \
   "_ZN9grpc_core11HPackParser10BeginFrameEP19grpc_metadata_batchjNS0_8Bou" \

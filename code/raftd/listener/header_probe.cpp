@@ -1,4 +1,4 @@
-#include "service/listener/header_probe.h"
+#include "raftd/listener/header_probe.h"
 
 #include <fcntl.h>
 #include <grpcpp/server_posix.h>

@@ -1,11 +1,11 @@
-#include "service/listener/listen_urls.h"
+#include "raftd/listener/listen_urls.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
-#include "service/base/addresses.h"
+#include "raftd/base/addresses.h"
 
 namespace raft::service {
 

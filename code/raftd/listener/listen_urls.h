@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "service/tls/tls_files.h"
+#include "raftd/tls/tls_files.h"
 
 namespace raft::service {
 

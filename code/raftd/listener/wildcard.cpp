@@ -1,4 +1,4 @@
-#include "service/listener/wildcard.h"
+#include "raftd/listener/wildcard.h"
 
 #include <netinet/in.h>
 #include <sys/socket.h>

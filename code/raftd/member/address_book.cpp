@@ -1,4 +1,4 @@
-#include "member/address_book.h"
+#include "raftd/member/address_book.h"
 
 #include <fmt/format.h>
 
@@ -9,8 +9,8 @@
 #include <set>
 #include <utility>
 
-#include "core/digest.h"
-#include "store/fields_as_bytes.h"
+#include "raft/core/digest.h"
+#include "raftd/store/fields_as_bytes.h"
 
 namespace raft::member {
 namespace {

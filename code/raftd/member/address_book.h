@@ -11,10 +11,10 @@
 #include <tuple>
 #include <vector>
 
-#include "core/roster.h"
-#include "core/server_set.h"
-#include "core/vocabulary.h"
-#include "storage/segment.h"
+#include "raft/core/roster.h"
+#include "raft/core/server_set.h"
+#include "raft/core/vocabulary.h"
+#include "raft/storage/segment.h"
 
 namespace raft::member {
 

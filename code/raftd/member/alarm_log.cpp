@@ -1,4 +1,4 @@
-#include "member/alarm_log.h"
+#include "raftd/member/alarm_log.h"
 
 #include <fmt/format.h>
 

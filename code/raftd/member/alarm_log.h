@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "member/cluster.h"
-#include "member/core.h"
+#include "raftd/member/cluster.h"
+#include "raftd/member/core.h"
 
 namespace raft::member {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "member/core.h"
+#include "raftd/member/core.h"
 
 namespace raft::member {
 

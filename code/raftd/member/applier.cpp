@@ -1,9 +1,9 @@
-#include "member/applier.h"
+#include "raftd/member/applier.h"
 
 #include <algorithm>
 
-#include "store/encoding.h"
-#include "store/read_cost.h"
+#include "raftd/store/encoding.h"
+#include "raftd/store/read_cost.h"
 
 namespace raft::member {
 namespace {

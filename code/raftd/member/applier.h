@@ -12,9 +12,9 @@
 #include <variant>
 #include <vector>
 
-#include "core/log.h"
-#include "member/request.h"
-#include "security/guarded_store.h"
+#include "raft/core/log.h"
+#include "raftd/member/request.h"
+#include "raftd/security/guarded_store.h"
 
 namespace raft::member {
 

@@ -1,11 +1,11 @@
-#include "member/authorization.h"
+#include "raftd/member/authorization.h"
 
 #include <algorithm>
 #include <string>
 #include <utility>
 #include <variant>
 
-#include "security/guard.h"
+#include "raftd/security/guard.h"
 
 namespace raft::member {
 

@@ -7,8 +7,8 @@
 #include <limits>
 #include <optional>
 
-#include "member/request.h"
-#include "security/guarded_store.h"
+#include "raftd/member/request.h"
+#include "raftd/security/guarded_store.h"
 
 namespace raft::member {
 

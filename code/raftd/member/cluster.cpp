@@ -1,4 +1,4 @@
-#include "member/cluster.h"
+#include "raftd/member/cluster.h"
 
 #include <fmt/format.h>
 

@@ -19,8 +19,8 @@
 #include <string>
 #include <vector>
 
-#include "member/address_book.h"
-#include "member/core.h"
+#include "raftd/member/address_book.h"
+#include "raftd/member/core.h"
 
 namespace raft::member {
 

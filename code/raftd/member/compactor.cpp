@@ -1,4 +1,4 @@
-#include "member/compactor.h"
+#include "raftd/member/compactor.h"
 
 #include <fmt/format.h>
 

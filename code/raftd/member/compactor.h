@@ -5,7 +5,7 @@
 #include <chrono>
 #include <deque>
 
-#include "member/core.h"
+#include "raftd/member/core.h"
 
 namespace raft::member {
 

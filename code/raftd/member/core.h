@@ -10,12 +10,12 @@
 #include <utility>
 #include <vector>
 
-#include "coordination/duplicate_filter.h"
-#include "core/random.h"
-#include "member/outputs.h"
-#include "member/raft_node.h"
-#include "member/request.h"
-#include "member/settings.h"
+#include "raft/coordination/duplicate_filter.h"
+#include "raft/core/random.h"
+#include "raftd/member/outputs.h"
+#include "raftd/member/raft_node.h"
+#include "raftd/member/request.h"
+#include "raftd/member/settings.h"
 
 namespace raft::member {
 

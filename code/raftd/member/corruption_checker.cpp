@@ -1,4 +1,4 @@
-#include "member/corruption_checker.h"
+#include "raftd/member/corruption_checker.h"
 
 #include <fmt/format.h>
 

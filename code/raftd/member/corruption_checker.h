@@ -3,9 +3,9 @@
 /// Compares each member's keys with the leader's. Raft gives all members the same log, but a bug or
 /// a flipped bit can still make their stores differ.
 
-#include "member/alarm_raiser.h"
-#include "member/cluster.h"
-#include "member/core.h"
+#include "raftd/member/alarm_raiser.h"
+#include "raftd/member/cluster.h"
+#include "raftd/member/core.h"
 
 namespace raft::member {
 

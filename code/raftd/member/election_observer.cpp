@@ -1,10 +1,10 @@
-#include "member/election_observer.h"
+#include "raftd/member/election_observer.h"
 
 #include <utility>
 #include <variant>
 #include <vector>
 
-#include "member/queue.h"
+#include "raftd/member/queue.h"
 
 namespace raft::member {
 

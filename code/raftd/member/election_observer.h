@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-#include "member/member.h"
+#include "raftd/member/member.h"
 
 namespace raft::member {
 

@@ -1,4 +1,4 @@
-#include "member/forwarder.h"
+#include "raftd/member/forwarder.h"
 
 #include <string>
 #include <utility>

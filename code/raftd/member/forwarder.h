@@ -3,11 +3,11 @@
 /// Takes requests to the leader, which may be this member, and retries them when that is safe
 /// (coordination/forwarding.h).
 
-#include "member/cluster.h"
-#include "member/core.h"
-#include "member/member_server.h"
-#include "member/pending_requests.h"
-#include "member/proposal_batch.h"
+#include "raftd/member/cluster.h"
+#include "raftd/member/core.h"
+#include "raftd/member/member_server.h"
+#include "raftd/member/pending_requests.h"
+#include "raftd/member/proposal_batch.h"
 
 namespace raft::member {
 

@@ -11,8 +11,8 @@
 #include <optional>
 #include <variant>
 
-#include "member/cluster.h"
-#include "member/core.h"
+#include "raftd/member/cluster.h"
+#include "raftd/member/core.h"
 
 namespace raft::member {
 

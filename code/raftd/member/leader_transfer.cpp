@@ -1,4 +1,4 @@
-#include "member/leader_transfer.h"
+#include "raftd/member/leader_transfer.h"
 
 #include <utility>
 

@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "member/cluster.h"
-#include "member/core.h"
-#include "member/pending_requests.h"
+#include "raftd/member/cluster.h"
+#include "raftd/member/core.h"
+#include "raftd/member/pending_requests.h"
 
 namespace raft::member {
 

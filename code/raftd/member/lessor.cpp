@@ -1,12 +1,12 @@
-#include "member/lessor.h"
+#include "raftd/member/lessor.h"
 
 #include <algorithm>
 #include <cstddef>
 #include <string_view>
 #include <variant>
 
-#include "security/guard.h"
-#include "store/encoding.h"
+#include "raftd/security/guard.h"
+#include "raftd/store/encoding.h"
 
 namespace raft::member {
 namespace {

@@ -15,9 +15,9 @@
 #include <utility>
 #include <vector>
 
-#include "member/core.h"
-#include "member/read_barrier.h"
-#include "store/lease_deadlines.h"
+#include "raftd/member/core.h"
+#include "raftd/member/read_barrier.h"
+#include "raftd/store/lease_deadlines.h"
 
 namespace raft::member {
 

@@ -1,4 +1,4 @@
-#include "member/lock_waiter.h"
+#include "raftd/member/lock_waiter.h"
 
 #include <algorithm>
 #include <string>

@@ -9,9 +9,9 @@
 #include <optional>
 #include <string>
 
-#include "core/move_only_function.h"
-#include "member/member.h"
-#include "member/queue.h"
+#include "raft/core/move_only_function.h"
+#include "raftd/member/member.h"
+#include "raftd/member/queue.h"
 
 namespace raft::member {
 

@@ -1,19 +1,19 @@
-#include "member/member.h"
+#include "raftd/member/member.h"
 
 #include <algorithm>
 #include <chrono>
 #include <utility>
 #include <variant>
 
-#include "member/alarm_log.h"
-#include "member/cluster.h"
-#include "member/compactor.h"
-#include "member/corruption_checker.h"
-#include "member/leader_check.h"
-#include "member/member_server.h"
-#include "member/reconfigurer.h"
-#include "member/request_path.h"
-#include "trace/cases.h"
+#include "analysis/trace/cases.h"
+#include "raftd/member/alarm_log.h"
+#include "raftd/member/cluster.h"
+#include "raftd/member/compactor.h"
+#include "raftd/member/corruption_checker.h"
+#include "raftd/member/leader_check.h"
+#include "raftd/member/member_server.h"
+#include "raftd/member/reconfigurer.h"
+#include "raftd/member/request_path.h"
 
 namespace raft::member {
 

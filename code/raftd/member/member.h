@@ -19,14 +19,14 @@
 #include <string>
 #include <vector>
 
-#include "invariants/view.h"
-#include "member/address_book.h"
-#include "member/outputs.h"
-#include "member/request.h"
-#include "member/settings.h"
-#include "member/tracer.h"
-#include "member/watch_sink.h"
-#include "membership/configuration.h"
+#include "analysis/invariants/view.h"
+#include "raft/membership/configuration.h"
+#include "raftd/member/address_book.h"
+#include "raftd/member/outputs.h"
+#include "raftd/member/request.h"
+#include "raftd/member/settings.h"
+#include "raftd/member/tracer.h"
+#include "raftd/member/watch_sink.h"
 
 namespace raft::member {
 

@@ -1,8 +1,8 @@
-#include "member/member_change.h"
+#include "raftd/member/member_change.h"
 
 #include <algorithm>
 
-#include "store/fields_as_bytes.h"
+#include "raftd/store/fields_as_bytes.h"
 
 namespace raft::member {
 namespace {

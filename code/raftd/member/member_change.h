@@ -15,11 +15,11 @@
 #include <string_view>
 #include <tuple>
 
-#include "coordination/change_queue.h"
-#include "member/address_book.h"
-#include "membership/configuration.h"
-#include "node/input.h"
-#include "store/error.h"
+#include "raft/coordination/change_queue.h"
+#include "raft/membership/configuration.h"
+#include "raft/node/input.h"
+#include "raftd/member/address_book.h"
+#include "raftd/store/error.h"
 
 namespace raft::member {
 

@@ -1,10 +1,10 @@
-#include "member/member_changes.h"
+#include "raftd/member/member_changes.h"
 
 #include <algorithm>
 #include <cstdint>
 #include <variant>
 
-#include "member/authorization.h"
+#include "raftd/member/authorization.h"
 
 namespace raft::member {
 

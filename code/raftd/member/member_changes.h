@@ -7,10 +7,10 @@
 #include <optional>
 #include <vector>
 
-#include "member/cluster.h"
-#include "member/core.h"
-#include "member/forwarder.h"
-#include "member/pending_requests.h"
+#include "raftd/member/cluster.h"
+#include "raftd/member/core.h"
+#include "raftd/member/forwarder.h"
+#include "raftd/member/pending_requests.h"
 
 namespace raft::member {
 

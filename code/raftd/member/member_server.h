@@ -1,13 +1,14 @@
 #pragma once
 /// @file
-/// Presents a member to the code that it shares with the library's replica (code/coordination/).
+/// Presents a member to the code that it shares with the library's replica
+/// (code/raft/coordination/).
 
 #include <cstdint>
 #include <optional>
 
-#include "coordination/local_server.h"
-#include "member/cluster.h"
-#include "member/core.h"
+#include "raft/coordination/local_server.h"
+#include "raftd/member/cluster.h"
+#include "raftd/member/core.h"
 
 namespace raft::member {
 

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "core/move_only_function.h"
-#include "member/peer_message.h"
-#include "node/any_message.h"
-#include "storage/disk.h"
+#include "raft/core/move_only_function.h"
+#include "raft/node/any_message.h"
+#include "raft/storage/disk.h"
+#include "raftd/member/peer_message.h"
 
 namespace raft::member {
 

@@ -1,6 +1,6 @@
-#include "member/peer_message.h"
+#include "raftd/member/peer_message.h"
 
-#include "store/fields_as_bytes.h"
+#include "raftd/store/fields_as_bytes.h"
 
 namespace raft::member {
 

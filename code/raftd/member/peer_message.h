@@ -11,10 +11,10 @@
 #include <variant>
 #include <vector>
 
-#include "member/member_change.h"
-#include "security/caller.h"
-#include "store/error.h"
-#include "store/key_value.h"
+#include "raftd/member/member_change.h"
+#include "raftd/security/caller.h"
+#include "raftd/store/error.h"
+#include "raftd/store/key_value.h"
 
 namespace raft::member {
 

@@ -1,4 +1,4 @@
-#include "member/pending_requests.h"
+#include "raftd/member/pending_requests.h"
 
 namespace raft::member {
 

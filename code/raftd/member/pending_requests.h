@@ -13,9 +13,9 @@
 #include <variant>
 #include <vector>
 
-#include "coordination/forwarding.h"
-#include "core/command.h"
-#include "member/core.h"
+#include "raft/coordination/forwarding.h"
+#include "raft/core/command.h"
+#include "raftd/member/core.h"
 
 namespace raft::member {
 

@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <tuple>
 
-#include "membership/membership.h"
+#include "raft/membership/membership.h"
 
 namespace raft::member {
 

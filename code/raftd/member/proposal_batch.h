@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "member/core.h"
+#include "raftd/member/core.h"
 
 namespace raft::member {
 

@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-#include "store/store.h"
+#include "raftd/store/store.h"
 
 namespace raft::member {
 

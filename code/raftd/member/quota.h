@@ -6,9 +6,9 @@
 
 #include <cstdint>
 
-#include "member/alarm_raiser.h"
-#include "member/core.h"
-#include "store/request_check.h"
+#include "raftd/member/alarm_raiser.h"
+#include "raftd/member/core.h"
+#include "raftd/store/request_check.h"
 
 namespace raft::member {
 

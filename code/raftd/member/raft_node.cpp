@@ -1,17 +1,17 @@
-#include "member/raft_node.h"
+#include "raftd/member/raft_node.h"
 
 #include <fmt/format.h>
 
 #include <utility>
 #include <variant>
 
-#include "availability/available_node.h"
-#include "coordination/backlog.h"
-#include "coordination/no_op_on_demand.h"
-#include "member/promotion_timeout.h"
-#include "node/node.h"
-#include "security/guarded_image.h"
-#include "server/server.h"
+#include "raft/availability/available_node.h"
+#include "raft/coordination/backlog.h"
+#include "raft/coordination/no_op_on_demand.h"
+#include "raft/node/node.h"
+#include "raft/server/server.h"
+#include "raftd/member/promotion_timeout.h"
+#include "raftd/security/guarded_image.h"
 
 namespace raft::member {
 

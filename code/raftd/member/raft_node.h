@@ -11,13 +11,13 @@
 #include <string>
 #include <vector>
 
-#include "invariants/view.h"
-#include "member/applier.h"
-#include "member/outputs.h"
-#include "member/tracer.h"
-#include "membership/configuration.h"
-#include "node/setup.h"
-#include "storage/write_ahead_log.h"
+#include "analysis/invariants/view.h"
+#include "raft/membership/configuration.h"
+#include "raft/node/setup.h"
+#include "raft/storage/write_ahead_log.h"
+#include "raftd/member/applier.h"
+#include "raftd/member/outputs.h"
+#include "raftd/member/tracer.h"
 
 namespace raft::member {
 

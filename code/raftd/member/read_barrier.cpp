@@ -1,4 +1,4 @@
-#include "member/read_barrier.h"
+#include "raftd/member/read_barrier.h"
 
 #include <algorithm>
 #include <iterator>

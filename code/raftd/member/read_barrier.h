@@ -8,8 +8,8 @@
 #include <map>
 #include <vector>
 
-#include "core/move_only_function.h"
-#include "member/core.h"
+#include "raft/core/move_only_function.h"
+#include "raftd/member/core.h"
 
 namespace raft::member {
 

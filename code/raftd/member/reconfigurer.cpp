@@ -1,4 +1,4 @@
-#include "member/reconfigurer.h"
+#include "raftd/member/reconfigurer.h"
 
 #include <memory>
 #include <utility>

@@ -5,8 +5,8 @@
 
 #include <optional>
 
-#include "coordination/change_queue.h"
-#include "member/core.h"
+#include "raft/coordination/change_queue.h"
+#include "raftd/member/core.h"
 
 namespace raft::member {
 

@@ -12,14 +12,14 @@
 #include <variant>
 #include <vector>
 
-#include "core/move_only_function.h"
-#include "core/vocabulary.h"
-#include "member/client_connection.h"
-#include "member/member_change.h"
-#include "security/guarded_store.h"
-#include "security/requests.h"
-#include "store/store.h"
-#include "store/watches.h"
+#include "raft/core/move_only_function.h"
+#include "raft/core/vocabulary.h"
+#include "raftd/member/client_connection.h"
+#include "raftd/member/member_change.h"
+#include "raftd/security/guarded_store.h"
+#include "raftd/security/requests.h"
+#include "raftd/store/store.h"
+#include "raftd/store/watches.h"
 
 namespace raft::member {
 

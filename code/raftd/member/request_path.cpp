@@ -1,4 +1,4 @@
-#include "member/request_path.h"
+#include "raftd/member/request_path.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -8,12 +8,12 @@
 #include <utility>
 #include <variant>
 
-#include "member/authorization.h"
-#include "security/guard.h"
-#include "store/fields_as_bytes.h"
-#include "store/read_cost.h"
-#include "store/request_check.h"
-#include "trace/cases.h"
+#include "analysis/trace/cases.h"
+#include "raftd/member/authorization.h"
+#include "raftd/security/guard.h"
+#include "raftd/store/fields_as_bytes.h"
+#include "raftd/store/read_cost.h"
+#include "raftd/store/request_check.h"
 
 namespace raft::member {
 namespace {

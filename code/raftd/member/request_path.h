@@ -12,16 +12,16 @@
 #include <string>
 #include <vector>
 
-#include "member/forwarder.h"
-#include "member/leader_check.h"
-#include "member/leader_transfer.h"
-#include "member/lessor.h"
-#include "member/member_changes.h"
-#include "member/pending_requests.h"
-#include "member/quota.h"
-#include "member/read_barrier.h"
-#include "member/token_keeper.h"
-#include "member/watch_dispatcher.h"
+#include "raftd/member/forwarder.h"
+#include "raftd/member/leader_check.h"
+#include "raftd/member/leader_transfer.h"
+#include "raftd/member/lessor.h"
+#include "raftd/member/member_changes.h"
+#include "raftd/member/pending_requests.h"
+#include "raftd/member/quota.h"
+#include "raftd/member/read_barrier.h"
+#include "raftd/member/token_keeper.h"
+#include "raftd/member/watch_dispatcher.h"
 
 namespace raft::member {
 

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "member/address_book.h"
-#include "node/setup.h"
-#include "storage/write_ahead_log.h"
-#include "store/read_cost.h"
-#include "store/watches.h"
+#include "raft/node/setup.h"
+#include "raft/storage/write_ahead_log.h"
+#include "raftd/member/address_book.h"
+#include "raftd/store/read_cost.h"
+#include "raftd/store/watches.h"
 
 namespace raft::member {
 

@@ -1,4 +1,4 @@
-#include "member/token_keeper.h"
+#include "raftd/member/token_keeper.h"
 
 #include <utility>
 

@@ -9,8 +9,8 @@
 #include <set>
 #include <string>
 
-#include "member/cluster.h"
-#include "member/core.h"
+#include "raftd/member/cluster.h"
+#include "raftd/member/core.h"
 
 namespace raft::member {
 

@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <string_view>
 
-#include "invariants/observer.h"
-#include "member/request.h"
-#include "trace/event.h"
+#include "analysis/invariants/observer.h"
+#include "analysis/trace/event.h"
+#include "raftd/member/request.h"
 
 namespace raft::member {
 

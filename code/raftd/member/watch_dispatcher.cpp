@@ -1,11 +1,11 @@
-#include "member/watch_dispatcher.h"
+#include "raftd/member/watch_dispatcher.h"
 
 #include <fmt/format.h>
 
 #include <utility>
 #include <variant>
 
-#include "member/authorization.h"
+#include "raftd/member/authorization.h"
 
 namespace raft::member {
 namespace {

@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
-#include "member/core.h"
-#include "member/watch_sink.h"
-#include "store/watches.h"
+#include "raftd/member/core.h"
+#include "raftd/member/watch_sink.h"
+#include "raftd/store/watches.h"
 
 namespace raft::member {
 

@@ -5,8 +5,8 @@
 #include <functional>
 #include <vector>
 
-#include "member/request.h"
-#include "store/watches.h"
+#include "raftd/member/request.h"
+#include "raftd/store/watches.h"
 
 namespace raft::member {
 

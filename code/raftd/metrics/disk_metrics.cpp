@@ -1,6 +1,6 @@
-#include "service/metrics/disk_metrics.h"
+#include "raftd/metrics/disk_metrics.h"
 
-#include "storage/segment.h"
+#include "raft/storage/segment.h"
 
 namespace raft::service {
 namespace {

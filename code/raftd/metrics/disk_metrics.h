@@ -5,7 +5,7 @@
 #include <chrono>
 #include <string_view>
 
-#include "service/metrics/families.h"
+#include "raftd/metrics/families.h"
 
 namespace raft::service {
 

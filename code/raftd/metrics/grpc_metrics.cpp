@@ -1,4 +1,4 @@
-#include "service/metrics/grpc_metrics.h"
+#include "raftd/metrics/grpc_metrics.h"
 
 #include <utility>
 

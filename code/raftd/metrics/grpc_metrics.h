@@ -13,7 +13,7 @@
 #include <string>
 #include <string_view>
 
-#include "service/metrics/families.h"
+#include "raftd/metrics/families.h"
 
 namespace raft::service {
 

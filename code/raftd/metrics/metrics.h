@@ -5,9 +5,9 @@
 
 #include <prometheus/registry.h>
 
-#include "service/metrics/disk_metrics.h"
-#include "service/metrics/grpc_metrics.h"
-#include "service/metrics/peer_metrics.h"
+#include "raftd/metrics/disk_metrics.h"
+#include "raftd/metrics/grpc_metrics.h"
+#include "raftd/metrics/peer_metrics.h"
 
 namespace raft::service {
 

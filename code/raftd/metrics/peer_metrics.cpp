@@ -1,4 +1,4 @@
-#include "service/metrics/peer_metrics.h"
+#include "raftd/metrics/peer_metrics.h"
 
 #include <fmt/format.h>
 

@@ -8,7 +8,7 @@
 #include <map>
 #include <set>
 
-#include "service/metrics/families.h"
+#include "raftd/metrics/families.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/metrics/sampled_metrics.h"
+#include "raftd/metrics/sampled_metrics.h"
 
 #include <fmt/format.h>
 #include <sys/resource.h>
@@ -12,8 +12,8 @@
 #include <string>
 #include <system_error>
 
-#include "service/metrics/families.h"
-#include "service/tls/tls_policy.h"
+#include "raftd/metrics/families.h"
+#include "raftd/tls/tls_policy.h"
 
 namespace raft::service {
 namespace {

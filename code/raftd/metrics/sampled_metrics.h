@@ -5,7 +5,7 @@
 
 #include <prometheus/registry.h>
 
-#include "member/member.h"
+#include "raftd/member/member.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/peer/join.h"
+#include "raftd/peer/join.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -10,13 +10,13 @@
 #include <thread>
 #include <utility>
 
-#include "core/roster.h"
-#include "net/event_loop.h"
-#include "net/peer_transport.h"
-#include "service/peer/peer_access.h"
-#include "service/peer/peer_protocol.h"
-#include "service/peer/peer_tls.h"
-#include "text/readable.h"
+#include "analysis/text/readable.h"
+#include "raft/core/roster.h"
+#include "raft/net/event_loop.h"
+#include "raft/net/peer_transport.h"
+#include "raftd/peer/peer_access.h"
+#include "raftd/peer/peer_protocol.h"
+#include "raftd/peer/peer_tls.h"
 
 namespace raft::service {
 namespace {

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "service/datadir/identity.h"
-#include "service/tls/tls_files.h"
-#include "storage/file_disk.h"
+#include "raft/storage/file_disk.h"
+#include "raftd/datadir/identity.h"
+#include "raftd/tls/tls_files.h"
 
 namespace raft::service {
 

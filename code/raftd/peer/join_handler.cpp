@@ -1,9 +1,9 @@
-#include "service/peer/join_handler.h"
+#include "raftd/peer/join_handler.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "service/peer/peer_access.h"
+#include "raftd/peer/peer_access.h"
 
 namespace raft::service {
 namespace {

@@ -1,15 +1,15 @@
 #pragma once
 /// @file
-/// Serves the join requests of members that start for the first time (service/peer/join.h).
+/// Serves the join requests of members that start for the first time (raftd/peer/join.h).
 
 #include <expected>
 #include <map>
 #include <memory>
 #include <string>
 
-#include "member/member.h"
-#include "net/peer_transport.h"
-#include "service/peer/peer_protocol.h"
+#include "raft/net/peer_transport.h"
+#include "raftd/member/member.h"
+#include "raftd/peer/peer_protocol.h"
 
 namespace raft::service {
 

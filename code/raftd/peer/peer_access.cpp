@@ -1,9 +1,9 @@
-#include "service/peer/peer_access.h"
+#include "raftd/peer/peer_access.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "service/tls/certificate_names.h"
+#include "raftd/tls/certificate_names.h"
 
 namespace raft::service {
 

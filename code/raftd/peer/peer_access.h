@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "member/member.h"
-#include "net/peer_transport.h"
-#include "service/tls/tls_files.h"
+#include "raft/net/peer_transport.h"
+#include "raftd/member/member.h"
+#include "raftd/tls/tls_files.h"
 
 namespace raft::service {
 

@@ -1,14 +1,14 @@
-#include "service/peer/peer_log.h"
+#include "raftd/peer/peer_log.h"
 
 #include <fmt/format.h>
 
 #include <string_view>
 #include <utility>
 
-#include "service/base/log_line.h"
-#include "service/peer/peer_access.h"
-#include "service/tls/tls_policy.h"
-#include "text/readable.h"
+#include "analysis/text/readable.h"
+#include "raftd/base/log_line.h"
+#include "raftd/peer/peer_access.h"
+#include "raftd/tls/tls_policy.h"
 
 namespace raft::service {
 namespace {

@@ -9,9 +9,9 @@
 #include <set>
 #include <string>
 
-#include "member/address_book.h"
-#include "net/handshake.h"
-#include "net/peer_transport.h"
+#include "raft/net/handshake.h"
+#include "raft/net/peer_transport.h"
+#include "raftd/member/address_book.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/peer/peer_network.h"
+#include "raftd/peer/peer_network.h"
 
 #include <fmt/format.h>
 #include <sys/resource.h>
@@ -8,12 +8,12 @@
 #include <set>
 #include <variant>
 
-#include "member/member_change.h"
-#include "service/metrics/peer_metrics.h"
-#include "service/peer/peer_access.h"
-#include "service/peer/peer_tls.h"
-#include "text/readable.h"
-#include "wire/datagram.h"
+#include "analysis/text/readable.h"
+#include "raft/wire/datagram.h"
+#include "raftd/member/member_change.h"
+#include "raftd/metrics/peer_metrics.h"
+#include "raftd/peer/peer_access.h"
+#include "raftd/peer/peer_tls.h"
 
 namespace raft::service {
 namespace {
@@ -40,7 +40,7 @@ std::uint32_t max_peer_frame_bytes(std::size_t max_request_bytes) {
       2 * max_request_bytes, std::size_t{4} << 20, std::numeric_limits<std::uint32_t>::max()));
 }
 
-// Clients get a smaller share (service/listener/acceptor.h). The last eighth is for the log.
+// Clients get a smaller share (raftd/listener/acceptor.h). The last eighth is for the log.
 int max_peer_descriptor() {
   rlimit files = {};
   ::getrlimit(RLIMIT_NOFILE, &files);

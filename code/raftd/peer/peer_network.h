@@ -13,15 +13,15 @@
 #include <utility>
 #include <vector>
 
-#include "member/member.h"
-#include "net/event_loop.h"
-#include "net/incarnations_file.h"
-#include "net/peer_transport.h"
-#include "service/peer/join_handler.h"
-#include "service/peer/peer_log.h"
-#include "service/peer/peer_protocol.h"
-#include "service/tls/tls_files.h"
-#include "service/tracing/recorder.h"
+#include "raft/net/event_loop.h"
+#include "raft/net/incarnations_file.h"
+#include "raft/net/peer_transport.h"
+#include "raftd/member/member.h"
+#include "raftd/peer/join_handler.h"
+#include "raftd/peer/peer_log.h"
+#include "raftd/peer/peer_protocol.h"
+#include "raftd/tls/tls_files.h"
+#include "raftd/tracing/recorder.h"
 
 namespace raft::service {
 

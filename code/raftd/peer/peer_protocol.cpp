@@ -1,10 +1,10 @@
-#include "service/peer/peer_protocol.h"
+#include "raftd/peer/peer_protocol.h"
 
 #include <utility>
 
-#include "node/gate.h"
-#include "storage/encoding.h"
-#include "store/fields_as_bytes.h"
+#include "raft/node/gate.h"
+#include "raft/storage/encoding.h"
+#include "raftd/store/fields_as_bytes.h"
 
 namespace raft::service {
 namespace {

@@ -16,8 +16,8 @@
 #include <tuple>
 #include <variant>
 
-#include "member/address_book.h"
-#include "member/peer_message.h"
+#include "raftd/member/address_book.h"
+#include "raftd/member/peer_message.h"
 
 namespace raft::service {
 

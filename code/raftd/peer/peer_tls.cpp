@@ -1,8 +1,8 @@
-#include "service/peer/peer_tls.h"
+#include "raftd/peer/peer_tls.h"
 
 #include <utility>
 
-#include "service/tls/tls_policy.h"
+#include "raftd/tls/tls_policy.h"
 
 namespace raft::service {
 

@@ -5,8 +5,8 @@
 #include <expected>
 #include <string>
 
-#include "net/tls.h"
-#include "service/tls/tls_files.h"
+#include "raft/net/tls.h"
+#include "raftd/tls/tls_files.h"
 
 namespace raft::service {
 

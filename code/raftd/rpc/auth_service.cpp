@@ -6,9 +6,9 @@
 #include <string>
 #include <utility>
 
-#include "service/rpc/backend.h"
-#include "service/rpc/password_calls.h"
-#include "service/rpc/services.h"
+#include "raftd/rpc/backend.h"
+#include "raftd/rpc/password_calls.h"
+#include "raftd/rpc/services.h"
 
 namespace raft::service {
 namespace {

@@ -1,9 +1,9 @@
-#include "service/rpc/backend.h"
+#include "raftd/rpc/backend.h"
 
 #include <chrono>
 #include <variant>
 
-#include "service/tls/tls_relay.h"
+#include "raftd/tls/tls_relay.h"
 
 namespace raft::service {
 

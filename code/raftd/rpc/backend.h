@@ -13,13 +13,13 @@
 #include <type_traits>
 #include <utility>
 
-#include "member/member.h"
-#include "net/event_loop.h"
-#include "service/listener/client_call.h"
-#include "service/listener/fair_shares.h"
-#include "service/rpc/translation.h"
-#include "service/rpc/write_scheduler.h"
-#include "service/runtime/runtime.h"
+#include "raft/net/event_loop.h"
+#include "raftd/listener/client_call.h"
+#include "raftd/listener/fair_shares.h"
+#include "raftd/member/member.h"
+#include "raftd/rpc/translation.h"
+#include "raftd/rpc/write_scheduler.h"
+#include "raftd/runtime/runtime.h"
 
 namespace raft::service {
 

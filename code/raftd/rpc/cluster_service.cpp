@@ -10,8 +10,8 @@
 #include <variant>
 #include <vector>
 
-#include "service/rpc/backend.h"
-#include "service/rpc/services.h"
+#include "raftd/rpc/backend.h"
+#include "raftd/rpc/services.h"
 
 namespace raft::service {
 namespace {

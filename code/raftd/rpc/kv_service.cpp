@@ -9,11 +9,11 @@
 #include <utility>
 #include <variant>
 
-#include "service/rpc/backend.h"
-#include "service/rpc/raw_message.h"
-#include "service/rpc/response_encoder.h"
-#include "service/rpc/services.h"
-#include "store/request_check.h"
+#include "raftd/rpc/backend.h"
+#include "raftd/rpc/raw_message.h"
+#include "raftd/rpc/response_encoder.h"
+#include "raftd/rpc/services.h"
+#include "raftd/store/request_check.h"
 
 namespace raft::service {
 namespace {

@@ -11,9 +11,9 @@
 #include <utility>
 #include <variant>
 
-#include "service/rpc/backend.h"
-#include "service/rpc/services.h"
-#include "service/rpc/stream_context.h"
+#include "raftd/rpc/backend.h"
+#include "raftd/rpc/services.h"
+#include "raftd/rpc/stream_context.h"
 
 namespace raft::service {
 namespace {

@@ -11,11 +11,11 @@
 #include <utility>
 #include <variant>
 
-#include "member/election_observer.h"
-#include "member/lock_waiter.h"
-#include "service/rpc/backend.h"
-#include "service/rpc/services.h"
-#include "service/rpc/stream_context.h"
+#include "raftd/member/election_observer.h"
+#include "raftd/member/lock_waiter.h"
+#include "raftd/rpc/backend.h"
+#include "raftd/rpc/services.h"
+#include "raftd/rpc/stream_context.h"
 
 namespace raft::service {
 namespace {

@@ -10,9 +10,9 @@
 #include <variant>
 #include <vector>
 
-#include "service/rpc/backend.h"
-#include "service/rpc/services.h"
-#include "service/rpc/snapshot_stream.h"
+#include "raftd/rpc/backend.h"
+#include "raftd/rpc/services.h"
+#include "raftd/rpc/snapshot_stream.h"
 
 namespace raft::service {
 namespace {

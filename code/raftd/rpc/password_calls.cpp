@@ -1,4 +1,4 @@
-#include "service/rpc/password_calls.h"
+#include "raftd/rpc/password_calls.h"
 
 #include <utility>
 #include <variant>

@@ -6,8 +6,8 @@
 #include <functional>
 #include <string>
 
-#include "service/auth/passwords.h"
-#include "service/rpc/backend.h"
+#include "raftd/auth/passwords.h"
+#include "raftd/rpc/backend.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/rpc/reflection_service.h"
+#include "raftd/rpc/reflection_service.h"
 
 #include <election.pb.h>
 #include <google/protobuf/descriptor.h>
@@ -11,7 +11,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "service/listener/client_call.h"
+#include "raftd/listener/client_call.h"
 
 namespace raft::service {
 namespace {

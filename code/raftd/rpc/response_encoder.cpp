@@ -1,4 +1,4 @@
-#include "service/rpc/response_encoder.h"
+#include "raftd/rpc/response_encoder.h"
 
 #include <google/protobuf/io/coded_stream.h>
 #include <grpcpp/support/slice.h>

@@ -6,9 +6,9 @@
 
 #include <grpcpp/support/byte_buffer.h>
 
-#include "member/request.h"
-#include "store/responses.h"
-#include "store/watches.h"
+#include "raftd/member/request.h"
+#include "raftd/store/responses.h"
+#include "raftd/store/watches.h"
 
 namespace raft::service {
 

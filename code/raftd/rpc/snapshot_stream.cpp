@@ -1,11 +1,11 @@
-#include "service/rpc/snapshot_stream.h"
+#include "raftd/rpc/snapshot_stream.h"
 
 #include <cstdint>
 #include <string>
 #include <utility>
 #include <variant>
 
-#include "service/rpc/services.h"
+#include "raftd/rpc/services.h"
 
 namespace raft::service {
 

@@ -1,13 +1,13 @@
 #pragma once
 /// @file
-/// Streams a backup (service/datadir/backup.h) to a client.
+/// Streams a backup (raftd/datadir/backup.h) to a client.
 
 #include <optional>
 #include <stop_token>
 
-#include "service/base/sha256.h"
-#include "service/datadir/backup.h"
-#include "service/rpc/backend.h"
+#include "raftd/base/sha256.h"
+#include "raftd/datadir/backup.h"
+#include "raftd/rpc/backend.h"
 
 namespace raft::service {
 

@@ -6,7 +6,7 @@
 #include <utility>
 #include <variant>
 
-#include "service/rpc/backend.h"
+#include "raftd/rpc/backend.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/rpc/translation.h"
+#include "raftd/rpc/translation.h"
 
 #include <algorithm>
 #include <string>

@@ -6,8 +6,8 @@
 #include <grpcpp/support/status.h>
 #include <rpc.pb.h>
 
-#include "store/requests.h"
-#include "store/responses.h"
+#include "raftd/store/requests.h"
+#include "raftd/store/responses.h"
 
 namespace raft::service {
 

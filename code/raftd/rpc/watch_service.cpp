@@ -12,11 +12,11 @@
 #include <utility>
 #include <vector>
 
-#include "service/rpc/backend.h"
-#include "service/rpc/raw_message.h"
-#include "service/rpc/response_encoder.h"
-#include "service/rpc/services.h"
-#include "service/rpc/stream_context.h"
+#include "raftd/rpc/backend.h"
+#include "raftd/rpc/raw_message.h"
+#include "raftd/rpc/response_encoder.h"
+#include "raftd/rpc/services.h"
+#include "raftd/rpc/stream_context.h"
 
 namespace raft::service {
 namespace {

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "net/event_loop.h"
+#include "raft/net/event_loop.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/runtime/runtime.h"
+#include "raftd/runtime/runtime.h"
 
 #include <fmt/format.h>
 
@@ -6,12 +6,12 @@
 #include <cstddef>
 #include <limits>
 
-#include "service/base/log_line.h"
-#include "service/datadir/data_directory.h"
-#include "service/datadir/recover_member.h"
-#include "service/metrics/metrics.h"
-#include "service/peer/join.h"
-#include "service/tracing/trace_file.h"
+#include "raftd/base/log_line.h"
+#include "raftd/datadir/data_directory.h"
+#include "raftd/datadir/recover_member.h"
+#include "raftd/metrics/metrics.h"
+#include "raftd/peer/join.h"
+#include "raftd/tracing/trace_file.h"
 
 namespace raft::service {
 namespace {

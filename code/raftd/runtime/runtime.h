@@ -14,15 +14,15 @@
 #include <utility>
 #include <vector>
 
-#include "member/member.h"
-#include "net/disk_thread.h"
-#include "net/event_loop.h"
-#include "net/incarnations_file.h"
-#include "service/auth/tokens.h"
-#include "service/base/throttled_warning.h"
-#include "service/datadir/member_settings.h"
-#include "service/peer/peer_network.h"
-#include "service/tracing/recorder.h"
+#include "raft/net/disk_thread.h"
+#include "raft/net/event_loop.h"
+#include "raft/net/incarnations_file.h"
+#include "raftd/auth/tokens.h"
+#include "raftd/base/throttled_warning.h"
+#include "raftd/datadir/member_settings.h"
+#include "raftd/member/member.h"
+#include "raftd/peer/peer_network.h"
+#include "raftd/tracing/recorder.h"
 
 namespace raft::service {
 

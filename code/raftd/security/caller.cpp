@@ -1,8 +1,8 @@
-#include "security/caller.h"
+#include "raftd/security/caller.h"
 
 #include <utility>
 
-#include "store/fields_as_bytes.h"
+#include "raftd/store/fields_as_bytes.h"
 
 namespace raft::security {
 namespace {

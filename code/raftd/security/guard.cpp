@@ -1,4 +1,4 @@
-#include "security/guard.h"
+#include "raftd/security/guard.h"
 
 #include <string>
 #include <variant>

@@ -17,9 +17,9 @@
 
 #include <optional>
 
-#include "security/users.h"
-#include "store/leases.h"
-#include "store/requests.h"
+#include "raftd/security/users.h"
+#include "raftd/store/leases.h"
+#include "raftd/store/requests.h"
 
 namespace raft::security {
 

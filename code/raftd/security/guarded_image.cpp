@@ -1,8 +1,8 @@
-#include "security/guarded_image.h"
+#include "raftd/security/guarded_image.h"
 
 #include <utility>
 
-#include "store/fields_as_bytes.h"
+#include "raftd/store/fields_as_bytes.h"
 
 namespace raft {
 

@@ -11,9 +11,9 @@
 #include <string>
 #include <string_view>
 
-#include "core/state_image.h"
-#include "security/guarded_store.h"
-#include "store/store_image.h"
+#include "raft/core/state_image.h"
+#include "raftd/security/guarded_store.h"
+#include "raftd/store/store_image.h"
 
 namespace raft {
 

@@ -1,11 +1,11 @@
-#include "security/guarded_store.h"
+#include "raftd/security/guarded_store.h"
 
 #include <expected>
 #include <utility>
 
-#include "security/guard.h"
-#include "store/encoding.h"
-#include "store/request_check.h"
+#include "raftd/security/guard.h"
+#include "raftd/store/encoding.h"
+#include "raftd/store/request_check.h"
 
 namespace raft::security {
 namespace {

@@ -10,9 +10,9 @@
 #include <tuple>
 #include <utility>
 
-#include "security/caller.h"
-#include "security/users.h"
-#include "store/store.h"
+#include "raftd/security/caller.h"
+#include "raftd/security/users.h"
+#include "raftd/store/store.h"
 
 namespace raft::security {
 

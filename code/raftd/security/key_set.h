@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "store/key_value.h"
+#include "raftd/store/key_value.h"
 
 namespace raft::security {
 

@@ -1,7 +1,7 @@
-#include "security/requests.h"
+#include "raftd/security/requests.h"
 
-#include "store/fields_as_bytes.h"
-#include "store/requests.h"
+#include "raftd/store/fields_as_bytes.h"
+#include "raftd/store/requests.h"
 
 namespace raft::security {
 namespace {

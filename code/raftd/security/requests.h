@@ -15,7 +15,7 @@
 #include <tuple>
 #include <variant>
 
-#include "store/key_value.h"
+#include "raftd/store/key_value.h"
 
 namespace raft::security {
 

@@ -1,4 +1,4 @@
-#include "security/users.h"
+#include "raftd/security/users.h"
 
 #include <algorithm>
 #include <tuple>

@@ -24,10 +24,10 @@
 #include <utility>
 #include <vector>
 
-#include "security/caller.h"
-#include "security/key_set.h"
-#include "security/requests.h"
-#include "store/error.h"
+#include "raftd/security/caller.h"
+#include "raftd/security/key_set.h"
+#include "raftd/security/requests.h"
+#include "raftd/store/error.h"
 
 namespace raft::security {
 

@@ -1,11 +1,11 @@
-#include "security/words.h"
+#include "raftd/security/words.h"
 
 #include <variant>
 
-#include "security/caller.h"
-#include "security/requests.h"
-#include "store/encoding.h"
-#include "store/words.h"
+#include "raftd/security/caller.h"
+#include "raftd/security/requests.h"
+#include "raftd/store/encoding.h"
+#include "raftd/store/words.h"
 
 namespace raft::security {
 namespace {

@@ -1,13 +1,13 @@
-#include "service/shutdown/drain.h"
+#include "raftd/shutdown/drain.h"
 
 #include <chrono>
 #include <functional>
 #include <thread>
 
-#include "service/base/tasks.h"
-#include "service/http/http_interface.h"
-#include "service/listener/grpc_listener.h"
-#include "service/rpc/backend.h"
+#include "raftd/base/tasks.h"
+#include "raftd/http/http_interface.h"
+#include "raftd/listener/grpc_listener.h"
+#include "raftd/rpc/backend.h"
 
 namespace raft::service {
 namespace {

@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <utility>
 
-#include "core/shared.h"
-#include "store/key_value.h"
-#include "store/sorted_table.h"
+#include "raft/core/shared.h"
+#include "raftd/store/key_value.h"
+#include "raftd/store/sorted_table.h"
 
 namespace raft::store {
 

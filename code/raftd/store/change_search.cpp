@@ -1,4 +1,4 @@
-#include "store/change_search.h"
+#include "raftd/store/change_search.h"
 
 #include <algorithm>
 #include <cstddef>

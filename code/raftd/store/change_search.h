@@ -5,9 +5,9 @@
 #include <functional>
 #include <string_view>
 
-#include "store/change.h"
-#include "store/key_value.h"
-#include "store/keyspace.h"
+#include "raftd/store/change.h"
+#include "raftd/store/key_value.h"
+#include "raftd/store/keyspace.h"
 
 namespace raft::store {
 

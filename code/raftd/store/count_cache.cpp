@@ -1,4 +1,4 @@
-#include "store/count_cache.h"
+#include "raftd/store/count_cache.h"
 
 namespace raft::store {
 namespace {

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "store/key_index.h"
-#include "store/key_value.h"
+#include "raftd/store/key_index.h"
+#include "raftd/store/key_value.h"
 
 namespace raft::store {
 

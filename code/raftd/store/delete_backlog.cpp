@@ -1,12 +1,12 @@
-#include "store/delete_backlog.h"
+#include "raftd/store/delete_backlog.h"
 
 #include <algorithm>
 #include <string_view>
 #include <utility>
 #include <variant>
 
-#include "core/ensure.h"
-#include "store/prefetch.h"
+#include "raft/core/ensure.h"
+#include "raftd/store/prefetch.h"
 
 namespace raft::store {
 namespace {

@@ -12,11 +12,11 @@
 #include <string>
 #include <vector>
 
-#include "store/change.h"
-#include "store/key_value.h"
-#include "store/keyspace.h"
-#include "store/leases.h"
-#include "store/requests.h"
+#include "raftd/store/change.h"
+#include "raftd/store/key_value.h"
+#include "raftd/store/keyspace.h"
+#include "raftd/store/leases.h"
+#include "raftd/store/requests.h"
 
 namespace raft::store {
 

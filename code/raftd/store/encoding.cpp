@@ -1,10 +1,10 @@
-#include "store/encoding.h"
+#include "raftd/store/encoding.h"
 
 #include <tuple>
 #include <utility>
 #include <variant>
 
-#include "store/fields_as_bytes.h"
+#include "raftd/store/fields_as_bytes.h"
 
 namespace raft::store {
 namespace {

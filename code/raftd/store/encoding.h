@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
-#include "store/requests.h"
-#include "store/responses.h"
+#include "raftd/store/requests.h"
+#include "raftd/store/responses.h"
 
 namespace raft::store {
 

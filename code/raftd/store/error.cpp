@@ -1,6 +1,6 @@
-#include "store/error.h"
+#include "raftd/store/error.h"
 
-#include "core/ensure.h"
+#include "raft/core/ensure.h"
 
 namespace raft::store {
 

@@ -24,8 +24,8 @@
 #include <variant>
 #include <vector>
 
-#include "core/shared.h"
-#include "storage/encoding.h"
+#include "raft/core/shared.h"
+#include "raft/storage/encoding.h"
 
 namespace raft::store {
 

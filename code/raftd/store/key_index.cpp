@@ -1,4 +1,4 @@
-#include "store/key_index.h"
+#include "raftd/store/key_index.h"
 
 #include <utility>
 

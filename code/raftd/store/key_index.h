@@ -10,9 +10,9 @@
 #include <string_view>
 #include <vector>
 
-#include "store/change.h"
-#include "store/key_value.h"
-#include "store/sorted_table.h"
+#include "raftd/store/change.h"
+#include "raftd/store/key_value.h"
+#include "raftd/store/sorted_table.h"
 
 namespace raft::store {
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <tuple>
 
-#include "core/shared.h"
+#include "raft/core/shared.h"
 
 namespace raft::store {
 

@@ -1,11 +1,11 @@
-#include "store/keyspace.h"
+#include "raftd/store/keyspace.h"
 
 #include <algorithm>
 #include <limits>
 #include <utility>
 
-#include "core/ensure.h"
-#include "store/prefetch.h"
+#include "raft/core/ensure.h"
+#include "raftd/store/prefetch.h"
 
 namespace raft::store {
 

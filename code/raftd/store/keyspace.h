@@ -21,15 +21,15 @@
 #include <utility>
 #include <vector>
 
-#include "core/shared.h"
-#include "store/change.h"
-#include "store/count_cache.h"
-#include "store/key_index.h"
-#include "store/key_value.h"
-#include "store/requests.h"
-#include "store/responses.h"
-#include "store/sequence_set.h"
-#include "store/sorted_table.h"
+#include "raft/core/shared.h"
+#include "raftd/store/change.h"
+#include "raftd/store/count_cache.h"
+#include "raftd/store/key_index.h"
+#include "raftd/store/key_value.h"
+#include "raftd/store/requests.h"
+#include "raftd/store/responses.h"
+#include "raftd/store/sequence_set.h"
+#include "raftd/store/sorted_table.h"
 
 namespace raft::store {
 

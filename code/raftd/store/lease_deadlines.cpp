@@ -1,4 +1,4 @@
-#include "store/lease_deadlines.h"
+#include "raftd/store/lease_deadlines.h"
 
 #include <algorithm>
 

@@ -16,8 +16,8 @@
 #include <utility>
 #include <vector>
 
-#include "store/leases.h"
-#include "store/requests.h"
+#include "raftd/store/leases.h"
+#include "raftd/store/requests.h"
 
 namespace raft::store {
 

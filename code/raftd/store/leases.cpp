@@ -1,10 +1,10 @@
-#include "store/leases.h"
+#include "raftd/store/leases.h"
 
 #include <limits>
 #include <utility>
 
-#include "core/ensure.h"
-#include "core/random.h"
+#include "raft/core/ensure.h"
+#include "raft/core/random.h"
 
 namespace raft::store {
 

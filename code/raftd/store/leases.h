@@ -13,8 +13,8 @@
 #include <utility>
 #include <vector>
 
-#include "store/key_value.h"
-#include "store/sorted_table.h"
+#include "raftd/store/key_value.h"
+#include "raftd/store/sorted_table.h"
 
 namespace raft::store {
 

@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "store/key_value.h"
+#include "raftd/store/key_value.h"
 
 namespace raft::store {
 

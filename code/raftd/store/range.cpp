@@ -1,4 +1,4 @@
-#include "store/range.h"
+#include "raftd/store/range.h"
 
 #include <algorithm>
 #include <compare>
@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "store/prefetch.h"
+#include "raftd/store/prefetch.h"
 
 namespace raft::store {
 namespace {

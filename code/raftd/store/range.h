@@ -4,11 +4,11 @@
 
 #include <optional>
 
-#include "store/error.h"
-#include "store/keyspace.h"
-#include "store/requests.h"
-#include "store/response_size.h"
-#include "store/responses.h"
+#include "raftd/store/error.h"
+#include "raftd/store/keyspace.h"
+#include "raftd/store/requests.h"
+#include "raftd/store/response_size.h"
+#include "raftd/store/responses.h"
 
 namespace raft::store {
 

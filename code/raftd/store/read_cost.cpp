@@ -1,11 +1,11 @@
-#include "store/read_cost.h"
+#include "raftd/store/read_cost.h"
 
 #include <algorithm>
 #include <cstdint>
 #include <variant>
 #include <vector>
 
-#include "store/range.h"
+#include "raftd/store/range.h"
 
 namespace raft::store {
 namespace {

@@ -5,8 +5,8 @@
 
 #include <cstddef>
 
-#include "store/requests.h"
-#include "store/store.h"
+#include "raftd/store/requests.h"
+#include "raftd/store/store.h"
 
 namespace raft::store {
 

@@ -1,4 +1,4 @@
-#include "store/request_check.h"
+#include "raftd/store/request_check.h"
 
 #include <algorithm>
 #include <compare>

@@ -9,8 +9,8 @@
 #include <limits>
 #include <optional>
 
-#include "store/error.h"
-#include "store/requests.h"
+#include "raftd/store/error.h"
+#include "raftd/store/requests.h"
 
 namespace raft::store {
 

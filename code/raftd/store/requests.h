@@ -12,7 +12,7 @@
 #include <variant>
 #include <vector>
 
-#include "store/key_value.h"
+#include "raftd/store/key_value.h"
 
 namespace raft::store {
 

@@ -1,10 +1,10 @@
-#include "store/response_size.h"
+#include "raftd/store/response_size.h"
 
 #include <algorithm>
 #include <variant>
 #include <vector>
 
-#include "store/range.h"
+#include "raftd/store/range.h"
 
 namespace raft::store {
 namespace {

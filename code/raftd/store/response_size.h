@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <limits>
 
-#include "store/keyspace.h"
-#include "store/requests.h"
-#include "store/responses.h"
+#include "raftd/store/keyspace.h"
+#include "raftd/store/requests.h"
+#include "raftd/store/responses.h"
 
 namespace raft::store {
 

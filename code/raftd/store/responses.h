@@ -9,10 +9,10 @@
 #include <variant>
 #include <vector>
 
-#include "core/shared.h"
-#include "store/error.h"
-#include "store/key_value.h"
-#include "store/requests.h"
+#include "raft/core/shared.h"
+#include "raftd/store/error.h"
+#include "raftd/store/key_value.h"
+#include "raftd/store/requests.h"
 
 namespace raft::store {
 

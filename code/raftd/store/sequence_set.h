@@ -5,8 +5,8 @@
 #include <bit>
 #include <cstdint>
 
-#include "store/change.h"
-#include "store/sorted_table.h"
+#include "raftd/store/change.h"
+#include "raftd/store/sorted_table.h"
 
 namespace raft::store {
 

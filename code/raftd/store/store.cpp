@@ -1,16 +1,16 @@
-#include "store/store.h"
+#include "raftd/store/store.h"
 
 #include <algorithm>
 #include <utility>
 #include <variant>
 
-#include "core/checksum.h"
-#include "core/ensure.h"
-#include "store/encoding.h"
-#include "store/fields_as_bytes.h"
-#include "store/range.h"
-#include "store/request_check.h"
-#include "store/transaction.h"
+#include "raft/core/checksum.h"
+#include "raft/core/ensure.h"
+#include "raftd/store/encoding.h"
+#include "raftd/store/fields_as_bytes.h"
+#include "raftd/store/range.h"
+#include "raftd/store/request_check.h"
+#include "raftd/store/transaction.h"
 
 namespace raft::store {
 

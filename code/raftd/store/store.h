@@ -39,14 +39,14 @@
 #include <tuple>
 #include <vector>
 
-#include "store/delete_backlog.h"
-#include "store/error.h"
-#include "store/keyspace.h"
-#include "store/leases.h"
-#include "store/request_check.h"
-#include "store/requests.h"
-#include "store/response_size.h"
-#include "store/responses.h"
+#include "raftd/store/delete_backlog.h"
+#include "raftd/store/error.h"
+#include "raftd/store/keyspace.h"
+#include "raftd/store/leases.h"
+#include "raftd/store/request_check.h"
+#include "raftd/store/requests.h"
+#include "raftd/store/response_size.h"
+#include "raftd/store/responses.h"
 
 namespace raft::store {
 

@@ -1,9 +1,9 @@
-#include "store/store_image.h"
+#include "raftd/store/store_image.h"
 
 #include <tuple>
 #include <utility>
 
-#include "store/fields_as_bytes.h"
+#include "raftd/store/fields_as_bytes.h"
 
 namespace raft::store {
 namespace {

@@ -16,8 +16,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/state_image.h"
-#include "store/store.h"
+#include "raft/core/state_image.h"
+#include "raftd/store/store.h"
 
 namespace raft {
 

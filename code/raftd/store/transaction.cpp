@@ -1,4 +1,4 @@
-#include "store/transaction.h"
+#include "raftd/store/transaction.h"
 
 #include <algorithm>
 #include <array>
@@ -10,9 +10,9 @@
 #include <variant>
 #include <vector>
 
-#include "core/ensure.h"
-#include "store/prefetch.h"
-#include "store/range.h"
+#include "raft/core/ensure.h"
+#include "raftd/store/prefetch.h"
+#include "raftd/store/range.h"
 
 namespace raft::store {
 namespace {

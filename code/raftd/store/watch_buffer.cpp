@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "store/watches.h"
+#include "raftd/store/watches.h"
 
 namespace raft::store {
 namespace {

@@ -1,11 +1,11 @@
-#include "store/watches.h"
+#include "raftd/store/watches.h"
 
 #include <algorithm>
 #include <functional>
 #include <iterator>
 #include <utility>
 
-#include "store/change_search.h"
+#include "raftd/store/change_search.h"
 
 namespace raft::store {
 namespace {

@@ -24,8 +24,8 @@
 #include <utility>
 #include <vector>
 
-#include "store/key_value.h"
-#include "store/store.h"
+#include "raftd/store/key_value.h"
+#include "raftd/store/store.h"
 
 namespace raft::store {
 

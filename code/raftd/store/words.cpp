@@ -1,4 +1,4 @@
-#include "store/words.h"
+#include "raftd/store/words.h"
 
 #include <cstddef>
 #include <variant>

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "store/requests.h"
+#include "raftd/store/requests.h"
 
 namespace raft::store {
 

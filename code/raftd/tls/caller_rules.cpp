@@ -1,4 +1,4 @@
-#include "service/tls/caller_rules.h"
+#include "raftd/tls/caller_rules.h"
 
 #include <openssl/asn1.h>
 #include <openssl/bio.h>
@@ -10,7 +10,7 @@
 #include <set>
 #include <system_error>
 
-#include "text/readable.h"
+#include "analysis/text/readable.h"
 
 namespace raft::service {
 namespace {

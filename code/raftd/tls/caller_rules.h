@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-#include "service/tls/tls_files.h"
+#include "raftd/tls/tls_files.h"
 
 namespace raft::service {
 

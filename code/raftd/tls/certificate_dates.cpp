@@ -1,4 +1,4 @@
-#include "service/tls/certificate_dates.h"
+#include "raftd/tls/certificate_dates.h"
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>

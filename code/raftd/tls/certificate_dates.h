@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "service/tls/tls_context.h"
-#include "service/tls/tls_files.h"
+#include "raftd/tls/tls_context.h"
+#include "raftd/tls/tls_files.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/tls/certificates.h"
+#include "raftd/tls/certificates.h"
 
 #include <fmt/format.h>
 #include <openssl/ec.h>
@@ -16,8 +16,8 @@
 #include <memory>
 #include <system_error>
 
-#include "core/ensure.h"
-#include "net/marker_file.h"
+#include "raft/core/ensure.h"
+#include "raft/net/marker_file.h"
 
 namespace raft::service {
 namespace {

@@ -1,4 +1,4 @@
-#include "service/tls/credentials.h"
+#include "raftd/tls/credentials.h"
 
 #include <grpcpp/security/tls_certificate_provider.h>
 #include <grpcpp/security/tls_credentials_options.h>
@@ -12,9 +12,9 @@
 #include <string>
 #include <vector>
 
-#include "net/address.h"
-#include "service/tls/caller_rules.h"
-#include "service/tls/certificate_names.h"
+#include "raft/net/address.h"
+#include "raftd/tls/caller_rules.h"
+#include "raftd/tls/certificate_names.h"
 
 namespace raft::service {
 namespace {

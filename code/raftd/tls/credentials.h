@@ -1,14 +1,14 @@
 #pragma once
 /// @file
 /// Credentials for gRPC's own TLS, which the commands use as clients. `raftd`'s ports use
-/// service/tls/tls_policy.h instead.
+/// raftd/tls/tls_policy.h instead.
 
 #include <grpcpp/security/credentials.h>
 #include <grpcpp/security/server_credentials.h>
 
 #include <memory>
 
-#include "service/tls/tls_files.h"
+#include "raftd/tls/tls_files.h"
 
 namespace raft::service {
 

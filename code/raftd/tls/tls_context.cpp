@@ -1,4 +1,4 @@
-#include "service/tls/tls_context.h"
+#include "raftd/tls/tls_context.h"
 
 #include <fmt/format.h>
 #include <openssl/err.h>
@@ -15,8 +15,8 @@
 #include <utility>
 #include <vector>
 
-#include "service/tls/caller_rules.h"
-#include "service/tls/tls_versions.h"
+#include "raftd/tls/caller_rules.h"
+#include "raftd/tls/tls_versions.h"
 
 namespace raft::service {
 namespace {

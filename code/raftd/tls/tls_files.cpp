@@ -1,4 +1,4 @@
-#include "service/tls/tls_files.h"
+#include "raftd/tls/tls_files.h"
 
 #include <fmt/format.h>
 #include <sys/stat.h>
@@ -7,8 +7,8 @@
 #include <system_error>
 #include <vector>
 
-#include "service/tls/caller_rules.h"
-#include "service/tls/tls_context.h"
+#include "raftd/tls/caller_rules.h"
+#include "raftd/tls/tls_context.h"
 
 namespace raft::service {
 namespace {

@@ -1,6 +1,6 @@
-#include "service/tls/tls_options.h"
+#include "raftd/tls/tls_options.h"
 
-#include "service/base/addresses.h"
+#include "raftd/base/addresses.h"
 
 namespace raft::service {
 namespace {

@@ -6,8 +6,8 @@
 #include <expected>
 #include <string>
 
-#include "service/tls/tls_files.h"
-#include "service/tls/tls_versions.h"
+#include "raftd/tls/tls_files.h"
+#include "raftd/tls/tls_versions.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/tls/tls_policy.h"
+#include "raftd/tls/tls_policy.h"
 
 #include <fmt/format.h>
 
@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "service/base/log_line.h"
-#include "service/base/throttled_warning.h"
-#include "service/tls/caller_rules.h"
+#include "raftd/base/log_line.h"
+#include "raftd/base/throttled_warning.h"
+#include "raftd/tls/caller_rules.h"
 
 namespace raft::service {
 namespace {

@@ -10,9 +10,9 @@
 #include <string_view>
 #include <thread>
 
-#include "service/tls/certificate_dates.h"
-#include "service/tls/tls_context.h"
-#include "service/tls/tls_files.h"
+#include "raftd/tls/certificate_dates.h"
+#include "raftd/tls/tls_context.h"
+#include "raftd/tls/tls_files.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/tls/tls_relay.h"
+#include "raftd/tls/tls_relay.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -24,8 +24,8 @@
 #include <tuple>
 #include <utility>
 
-#include "core/ensure.h"
-#include "service/http2/status_rewriter.h"
+#include "raft/core/ensure.h"
+#include "raftd/http2/status_rewriter.h"
 
 namespace raft::service {
 namespace {

@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-#include "service/tls/tls_stream.h"
+#include "raftd/tls/tls_stream.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/tls/tls_stream.h"
+#include "raftd/tls/tls_stream.h"
 
 #include <openssl/err.h>
 #include <openssl/ssl.h>
@@ -6,9 +6,9 @@
 
 #include <cerrno>
 
-#include "core/ensure.h"
-#include "service/tls/caller_rules.h"
-#include "service/tls/tls_policy.h"
+#include "raft/core/ensure.h"
+#include "raftd/tls/caller_rules.h"
+#include "raftd/tls/tls_policy.h"
 
 namespace raft::service {
 

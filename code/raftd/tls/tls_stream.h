@@ -14,7 +14,7 @@
 #include <string_view>
 #include <utility>
 
-#include "service/tls/tls_context.h"
+#include "raftd/tls/tls_context.h"
 
 namespace raft::service {
 

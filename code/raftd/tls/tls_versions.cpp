@@ -1,9 +1,9 @@
-#include "service/tls/tls_versions.h"
+#include "raftd/tls/tls_versions.h"
 
 #include <fmt/format.h>
 #include <openssl/ssl.h>
 
-#include "service/base/addresses.h"
+#include "raftd/base/addresses.h"
 
 namespace raft::service {
 namespace {

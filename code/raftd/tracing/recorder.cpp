@@ -1,4 +1,4 @@
-#include "service/tracing/recorder.h"
+#include "raftd/tracing/recorder.h"
 
 #include <algorithm>
 #include <chrono>
@@ -7,9 +7,9 @@
 #include <utility>
 #include <variant>
 
-#include "security/words.h"
-#include "store/words.h"
-#include "trace/cases.h"
+#include "analysis/trace/cases.h"
+#include "raftd/security/words.h"
+#include "raftd/store/words.h"
 
 namespace raft::service {
 namespace {

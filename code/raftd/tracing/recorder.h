@@ -17,13 +17,13 @@
 #include <string_view>
 #include <vector>
 
-#include "invariants/observer.h"
-#include "invariants/view.h"
-#include "member/request.h"
-#include "member/tracer.h"
-#include "membership/configuration.h"
-#include "service/tracing/hybrid_clock.h"
-#include "trace/event.h"
+#include "analysis/invariants/observer.h"
+#include "analysis/invariants/view.h"
+#include "analysis/trace/event.h"
+#include "raft/membership/configuration.h"
+#include "raftd/member/request.h"
+#include "raftd/member/tracer.h"
+#include "raftd/tracing/hybrid_clock.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "service/tracing/trace_file.h"
+#include "raftd/tracing/trace_file.h"
 
 #include <fmt/format.h>
 
@@ -13,8 +13,8 @@
 #include <utility>
 #include <vector>
 
-#include "text/readable.h"
-#include "trace/json_lines.h"
+#include "analysis/text/readable.h"
+#include "analysis/trace/json_lines.h"
 
 namespace raft::service {
 namespace {

@@ -5,8 +5,8 @@
 #include <expected>
 #include <string>
 
-#include "core/vocabulary.h"
-#include "service/tracing/recorder.h"
+#include "raft/core/vocabulary.h"
+#include "raftd/tracing/recorder.h"
 
 namespace raft::service {
 

@@ -1,4 +1,4 @@
-#include "background/naive_replication.h"
+#include "sim/background/naive_replication.h"
 
 namespace raft {
 

@@ -24,11 +24,11 @@
 #include <tuple>
 #include <vector>
 
-#include "background/key_value_store.h"
-#include "core/command.h"
-#include "core/ensure.h"
-#include "core/log.h"
-#include "core/server_set.h"
+#include "raft/background/key_value_store.h"
+#include "raft/core/command.h"
+#include "raft/core/ensure.h"
+#include "raft/core/log.h"
+#include "raft/core/server_set.h"
 
 namespace raft {
 

@@ -1,9 +1,9 @@
-#include "background/oral_messages.h"
+#include "sim/background/oral_messages.h"
 
 #include <algorithm>
 #include <vector>
 
-#include "core/digest.h"
+#include "raft/core/digest.h"
 
 namespace raft {
 

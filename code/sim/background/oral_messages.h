@@ -23,8 +23,8 @@
 #include <map>
 #include <span>
 
-#include "core/server_set.h"
-#include "core/vocabulary.h"
+#include "raft/core/server_set.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

@@ -1,9 +1,9 @@
-#include "bugs/availability.h"
+#include "sim/bugs/availability.h"
 
 #include <utility>
 
-#include "availability/available_node.h"
-#include "bugs/dynamic_mutant.h"
+#include "raft/availability/available_node.h"
+#include "sim/bugs/dynamic_mutant.h"
 
 namespace raft {
 namespace {

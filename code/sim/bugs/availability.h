@@ -10,14 +10,14 @@
 #include <variant>
 #include <vector>
 
-#include "availability/check_quorum.h"
-#include "availability/flow_control.h"
-#include "availability/leadership_transfer.h"
-#include "availability/parallel_write.h"
-#include "availability/pre_vote.h"
-#include "availability/stickiness.h"
-#include "election/election.h"
-#include "membership/membership.h"
+#include "raft/availability/check_quorum.h"
+#include "raft/availability/flow_control.h"
+#include "raft/availability/leadership_transfer.h"
+#include "raft/availability/parallel_write.h"
+#include "raft/availability/pre_vote.h"
+#include "raft/availability/stickiness.h"
+#include "raft/election/election.h"
+#include "raft/membership/membership.h"
 
 namespace raft {
 

@@ -1,9 +1,9 @@
-#include "bugs/bugs.h"
+#include "sim/bugs/bugs.h"
 
 #include <iterator>
 
-#include "bugs/mutant.h"
-#include "text/nearest_word.h"
+#include "analysis/text/nearest_word.h"
+#include "sim/bugs/mutant.h"
 
 namespace raft {
 namespace {

@@ -1,6 +1,6 @@
-#include "bugs/commit.h"
+#include "sim/bugs/commit.h"
 
-#include "bugs/dynamic_mutant.h"
+#include "sim/bugs/dynamic_mutant.h"
 
 namespace raft {
 

@@ -6,9 +6,9 @@
 
 #include <algorithm>
 
-#include "election/election.h"
-#include "replication/replication.h"
-#include "safety/commit_current_term_only.h"
+#include "raft/election/election.h"
+#include "raft/replication/replication.h"
+#include "raft/safety/commit_current_term_only.h"
 
 namespace raft {
 

@@ -1,9 +1,9 @@
-#include "bugs/compaction.h"
+#include "sim/bugs/compaction.h"
 
 #include <utility>
 
-#include "bugs/dynamic_mutant.h"
-#include "compaction/compacting_node.h"
+#include "raft/compaction/compacting_node.h"
+#include "sim/bugs/dynamic_mutant.h"
 
 namespace raft {
 namespace {

@@ -3,7 +3,7 @@
 /// Bugs of snapshots: what one says of itself, and what a follower keeps that takes one. Each
 /// replaces Compaction (paper section 7 and Figure 13).
 
-#include "compaction/compaction.h"
+#include "raft/compaction/compaction.h"
 
 namespace raft {
 

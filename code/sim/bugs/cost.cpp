@@ -1,10 +1,10 @@
-#include "bugs/cost.h"
+#include "sim/bugs/cost.h"
 
 #include <utility>
 #include <vector>
 
-#include "availability/available_node.h"
-#include "bugs/dynamic_mutant.h"
+#include "raft/availability/available_node.h"
+#include "sim/bugs/dynamic_mutant.h"
 
 namespace raft {
 namespace {

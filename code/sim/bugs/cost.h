@@ -3,8 +3,8 @@
 /// Bugs that break no invariant. They waste memory or bandwidth, or keep a follower from catching
 /// up. The fuzzer finds them with the drills in campaign/cost_drills.h.
 
-#include "availability/flow_control.h"
-#include "compaction/compaction.h"
+#include "raft/availability/flow_control.h"
+#include "raft/compaction/compaction.h"
 
 namespace raft {
 

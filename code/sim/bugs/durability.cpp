@@ -1,6 +1,6 @@
-#include "bugs/durability.h"
+#include "sim/bugs/durability.h"
 
-#include "bugs/dynamic_mutant.h"
+#include "sim/bugs/dynamic_mutant.h"
 
 namespace raft {
 

@@ -10,7 +10,7 @@
 #include <tuple>
 #include <utility>
 
-#include "safety/durability.h"
+#include "raft/safety/durability.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "bugs/dynamic_mutant.h"
+#include "sim/bugs/dynamic_mutant.h"
 
 #include <cstddef>
 

@@ -8,10 +8,10 @@
 #include <type_traits>
 #include <utility>
 
-#include "bugs/bugs.h"
-#include "bugs/mutant.h"
-#include "simulation/dynamic_host.h"
-#include "simulation/part_adapter.h"
+#include "sim/bugs/bugs.h"
+#include "sim/bugs/mutant.h"
+#include "sim/simulation/dynamic_host.h"
+#include "sim/simulation/part_adapter.h"
 
 namespace raft {
 

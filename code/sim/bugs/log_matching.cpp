@@ -1,6 +1,6 @@
-#include "bugs/log_matching.h"
+#include "sim/bugs/log_matching.h"
 
-#include "bugs/dynamic_mutant.h"
+#include "sim/bugs/dynamic_mutant.h"
 
 namespace raft {
 

@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "replication/replication.h"
+#include "raft/replication/replication.h"
 
 namespace raft {
 

@@ -1,6 +1,6 @@
-#include "bugs/membership.h"
+#include "sim/bugs/membership.h"
 
-#include "bugs/dynamic_mutant.h"
+#include "sim/bugs/dynamic_mutant.h"
 
 namespace raft {
 

@@ -8,11 +8,11 @@
 #include <cstdint>
 #include <tuple>
 
-#include "election/election.h"
-#include "membership/commit_before_change.h"
-#include "membership/joint_consensus.h"
-#include "membership/membership.h"
-#include "membership/one_change_at_a_time.h"
+#include "raft/election/election.h"
+#include "raft/membership/commit_before_change.h"
+#include "raft/membership/joint_consensus.h"
+#include "raft/membership/membership.h"
+#include "raft/membership/one_change_at_a_time.h"
 
 namespace raft {
 

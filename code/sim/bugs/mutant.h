@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
-#include "bugs/bugs.h"
-#include "membership/raft.h"
-#include "simulation/disk_habit.h"
-#include "simulation/host.h"
+#include "raft/membership/raft.h"
+#include "sim/bugs/bugs.h"
+#include "sim/simulation/disk_habit.h"
+#include "sim/simulation/host.h"
 
 namespace raft {
 

@@ -1,10 +1,10 @@
-#include "bugs/reads.h"
+#include "sim/bugs/reads.h"
 
 #include <utility>
 
-#include "availability/available_node.h"
-#include "bugs/dynamic_mutant.h"
-#include "clients/reading_node.h"
+#include "raft/availability/available_node.h"
+#include "raft/clients/reading_node.h"
+#include "sim/bugs/dynamic_mutant.h"
 
 namespace raft {
 namespace {

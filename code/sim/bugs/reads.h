@@ -3,10 +3,10 @@
 /// Bugs of reads that cost no entry in the log: their answers are old. They spoil the parts of
 /// chapter 9 (dissertation section 6.4).
 
-#include "clients/commit_before_read.h"
-#include "clients/leader_lease.h"
-#include "clients/reads.h"
-#include "clients/verify_before_read.h"
+#include "raft/clients/commit_before_read.h"
+#include "raft/clients/leader_lease.h"
+#include "raft/clients/reads.h"
+#include "raft/clients/verify_before_read.h"
 
 namespace raft {
 

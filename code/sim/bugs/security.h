@@ -1,13 +1,13 @@
 #pragma once
 /// @file
 /// A bug of the guard of chapter 12, which has been in a real one. The stage has no such guard, so
-/// no scenario shows it; tests/security/known_bugs_test.cpp does.
+/// no scenario shows it; tests/raftd/security/known_bugs_test.cpp does.
 
 #include <utility>
 #include <variant>
 #include <vector>
 
-#include "security/guard.h"
+#include "raftd/security/guard.h"
 
 namespace raft::security {
 

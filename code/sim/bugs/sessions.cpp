@@ -1,11 +1,11 @@
-#include "bugs/sessions.h"
+#include "sim/bugs/sessions.h"
 
 #include <memory>
 #include <utility>
 
-#include "bugs/mutant.h"
-#include "bugs/switchable_machine.h"
-#include "simulation/whole_server.h"
+#include "sim/bugs/mutant.h"
+#include "sim/bugs/switchable_machine.h"
+#include "sim/simulation/whole_server.h"
 
 namespace raft {
 namespace {

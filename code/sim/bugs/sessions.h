@@ -14,9 +14,9 @@
 #include <utility>
 #include <vector>
 
-#include "clients/sessions.h"
-#include "simulation/driver.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "raft/clients/sessions.h"
+#include "sim/simulation/driver.h"
 
 namespace raft {
 

@@ -1,14 +1,14 @@
-#include "bugs/storage.h"
+#include "sim/bugs/storage.h"
 
 #include <algorithm>
 #include <functional>
 #include <optional>
 #include <utility>
 
-#include "bugs/mutant.h"
-#include "storage/log_reader.h"
-#include "storage/manifest.h"
-#include "storage/recovery.h"
+#include "raft/storage/log_reader.h"
+#include "raft/storage/manifest.h"
+#include "raft/storage/recovery.h"
+#include "sim/bugs/mutant.h"
 
 namespace raft {
 

@@ -8,8 +8,8 @@
 #include <variant>
 #include <vector>
 
-#include "simulation/disk_habit.h"
-#include "storage/snapshot_file.h"
+#include "raft/storage/snapshot_file.h"
+#include "sim/simulation/disk_habit.h"
 
 namespace raft {
 

@@ -1,15 +1,15 @@
 #pragma once
 /// @file
 /// Bugs of the store of chapter 11, each of which has been in a real one. The stage has no such
-/// store, so no scenario shows them; tests/store/known_bugs_test.cpp does.
+/// store, so no scenario shows them; tests/raftd/store/known_bugs_test.cpp does.
 
 #include <optional>
 #include <set>
 #include <utility>
 #include <variant>
 
-#include "store/store.h"
-#include "store/watches.h"
+#include "raftd/store/store.h"
+#include "raftd/store/watches.h"
 
 namespace raft::store {
 

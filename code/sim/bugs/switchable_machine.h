@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "bugs/sessions.h"
+#include "sim/bugs/sessions.h"
 
 namespace raft {
 

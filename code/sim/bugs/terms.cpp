@@ -1,6 +1,6 @@
-#include "bugs/terms.h"
+#include "sim/bugs/terms.h"
 
-#include "bugs/dynamic_mutant.h"
+#include "sim/bugs/dynamic_mutant.h"
 
 namespace raft {
 

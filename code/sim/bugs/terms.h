@@ -6,8 +6,8 @@
 #include <optional>
 #include <variant>
 
-#include "election/election.h"
-#include "replication/replication.h"
+#include "raft/election/election.h"
+#include "raft/replication/replication.h"
 
 namespace raft {
 

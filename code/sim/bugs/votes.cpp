@@ -1,6 +1,6 @@
-#include "bugs/votes.h"
+#include "sim/bugs/votes.h"
 
-#include "bugs/dynamic_mutant.h"
+#include "sim/bugs/dynamic_mutant.h"
 
 namespace raft {
 

@@ -7,8 +7,8 @@
 #include <optional>
 #include <variant>
 
-#include "election/election.h"
-#include "safety/election_restriction.h"
+#include "raft/election/election.h"
+#include "raft/safety/election_restriction.h"
 
 namespace raft {
 

@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <span>
 
-#include "campaign/scene.h"
+#include "sim/campaign/scene.h"
 
 namespace raft {
 

@@ -1,8 +1,8 @@
 #include <fmt/format.h>
 
-#include "campaign/background_fault.h"
-#include "campaign/demands.h"
-#include "campaign/survivors.h"
+#include "sim/campaign/background_fault.h"
+#include "sim/campaign/demands.h"
+#include "sim/campaign/survivors.h"
 
 namespace raft {
 namespace {

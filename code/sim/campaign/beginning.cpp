@@ -1,11 +1,11 @@
-#include "campaign/beginning.h"
+#include "sim/campaign/beginning.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 
-#include "simulation/catalogue.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 namespace {

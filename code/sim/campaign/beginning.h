@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "campaign/dice.h"
-#include "simulation/catalogue.h"
+#include "sim/campaign/dice.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "campaign/campaign.h"
+#include "sim/campaign/campaign.h"
 
 #include <algorithm>
 #include <atomic>
@@ -8,7 +8,7 @@
 #include <thread>
 #include <utility>
 
-#include "core/ensure.h"
+#include "raft/core/ensure.h"
 
 namespace raft {
 namespace {

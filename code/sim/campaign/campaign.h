@@ -12,9 +12,9 @@
 #include <functional>
 #include <optional>
 
-#include "campaign/draw.h"
-#include "campaign/tally.h"
-#include "simulation/catalogue.h"
+#include "sim/campaign/draw.h"
+#include "sim/campaign/tally.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "campaign/cost_drills.h"
+#include "sim/campaign/cost_drills.h"
 
 #include <fmt/format.h>
 
@@ -7,10 +7,10 @@
 #include <cstdint>
 #include <string>
 
-#include "compaction/log_bytes.h"
-#include "compaction/log_pins.h"
-#include "compaction/retransmit_timer.h"
-#include "compaction/transfer.h"
+#include "raft/compaction/log_bytes.h"
+#include "raft/compaction/log_pins.h"
+#include "raft/compaction/retransmit_timer.h"
+#include "raft/compaction/transfer.h"
 
 namespace raft {
 namespace {

@@ -6,7 +6,7 @@
 
 #include <span>
 
-#include "campaign/drills.h"
+#include "sim/campaign/drills.h"
 
 namespace raft {
 

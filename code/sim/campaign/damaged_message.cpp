@@ -1,4 +1,4 @@
-#include "campaign/damaged_message.h"
+#include "sim/campaign/damaged_message.h"
 
 #include <fmt/format.h>
 
@@ -9,10 +9,10 @@
 #include <variant>
 #include <vector>
 
-#include "campaign/demands.h"
-#include "scenario/forged.h"
-#include "scenario/scenario_printer.h"
-#include "scenario/scenario_text.h"
+#include "sim/campaign/demands.h"
+#include "sim/scenario/forged.h"
+#include "sim/scenario/scenario_printer.h"
+#include "sim/scenario/scenario_text.h"
 
 namespace raft {
 namespace {

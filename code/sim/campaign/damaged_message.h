@@ -9,8 +9,8 @@
 
 #include <cstdint>
 
-#include "campaign/scene.h"
-#include "simulation/catalogue.h"
+#include "sim/campaign/scene.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 

@@ -1,11 +1,11 @@
-#include "campaign/demands.h"
+#include "sim/campaign/demands.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "campaign/survivors.h"
-#include "rendering/words.h"
+#include "analysis/rendering/words.h"
+#include "sim/campaign/survivors.h"
 
 namespace raft {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "campaign/scene.h"
+#include "sim/campaign/scene.h"
 
 namespace raft {
 

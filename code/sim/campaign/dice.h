@@ -4,9 +4,9 @@
 
 #include <cstdint>
 
-#include "core/ensure.h"
-#include "core/random.h"
-#include "core/server_set.h"
+#include "raft/core/ensure.h"
+#include "raft/core/random.h"
+#include "raft/core/server_set.h"
 
 namespace raft {
 

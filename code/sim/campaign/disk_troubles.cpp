@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "campaign/trouble.h"
+#include "sim/campaign/trouble.h"
 
 namespace raft {
 namespace {

@@ -1,12 +1,12 @@
-#include "campaign/draw.h"
+#include "sim/campaign/draw.h"
 
-#include "campaign/beginning.h"
-#include "campaign/cost_drills.h"
-#include "campaign/damaged_message.h"
-#include "campaign/demands.h"
-#include "campaign/drills.h"
-#include "campaign/recovery.h"
-#include "campaign/trouble.h"
+#include "sim/campaign/beginning.h"
+#include "sim/campaign/cost_drills.h"
+#include "sim/campaign/damaged_message.h"
+#include "sim/campaign/demands.h"
+#include "sim/campaign/drills.h"
+#include "sim/campaign/recovery.h"
+#include "sim/campaign/trouble.h"
 
 namespace raft {
 namespace {

@@ -12,9 +12,9 @@
 #include <string>
 #include <vector>
 
-#include "campaign/script.h"
-#include "campaign/tally.h"
-#include "simulation/catalogue.h"
+#include "sim/campaign/script.h"
+#include "sim/campaign/tally.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 

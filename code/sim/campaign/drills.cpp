@@ -1,12 +1,12 @@
-#include "campaign/drills.h"
+#include "sim/campaign/drills.h"
 
 #include <fmt/format.h>
 
 #include <string_view>
 
-#include "campaign/demands.h"
-#include "campaign/rest.h"
-#include "core/majority.h"
+#include "raft/core/majority.h"
+#include "sim/campaign/demands.h"
+#include "sim/campaign/rest.h"
 
 namespace raft {
 namespace {

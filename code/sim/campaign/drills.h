@@ -7,7 +7,7 @@
 
 #include <span>
 
-#include "campaign/scene.h"
+#include "sim/campaign/scene.h"
 
 namespace raft {
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <string_view>
 
-#include "campaign/trouble.h"
-#include "simulation/file_fault.h"
+#include "sim/campaign/trouble.h"
+#include "sim/simulation/file_fault.h"
 
 namespace raft {
 namespace {

@@ -5,8 +5,8 @@
 
 #include <utility>
 
-#include "campaign/trouble.h"
-#include "core/majority.h"
+#include "raft/core/majority.h"
+#include "sim/campaign/trouble.h"
 
 namespace raft {
 namespace {

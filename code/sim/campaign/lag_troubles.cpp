@@ -7,7 +7,7 @@
 #include <span>
 #include <string>
 
-#include "campaign/trouble.h"
+#include "sim/campaign/trouble.h"
 
 namespace raft {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "campaign/survivors.h"
-#include "campaign/trouble.h"
+#include "sim/campaign/survivors.h"
+#include "sim/campaign/trouble.h"
 
 namespace raft {
 namespace {

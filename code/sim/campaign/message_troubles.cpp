@@ -4,8 +4,8 @@
 
 #include <array>
 
-#include "campaign/trouble.h"
-#include "trace/message_kind.h"
+#include "analysis/trace/message_kind.h"
+#include "sim/campaign/trouble.h"
 
 namespace raft {
 namespace {

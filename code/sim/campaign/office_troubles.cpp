@@ -5,7 +5,7 @@
 
 #include <optional>
 
-#include "campaign/trouble.h"
+#include "sim/campaign/trouble.h"
 
 namespace raft {
 namespace {

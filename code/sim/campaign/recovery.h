@@ -5,8 +5,8 @@
 /// (paper section 5.6). So a majority is mended (campaign/survivors.h), and within a stated time
 /// there must be a leader, and a new command must be committed (campaign/demands.h).
 
-#include "campaign/scene.h"
-#include "campaign/tally.h"
+#include "sim/campaign/scene.h"
+#include "sim/campaign/tally.h"
 
 namespace raft {
 

@@ -1,8 +1,8 @@
-#include "campaign/rest.h"
+#include "sim/campaign/rest.h"
 
 #include <algorithm>
 
-#include "campaign/survivors.h"
+#include "sim/campaign/survivors.h"
 
 namespace raft {
 namespace {

@@ -1,4 +1,4 @@
-#include "campaign/restated_failure.h"
+#include "sim/campaign/restated_failure.h"
 
 #include <fmt/format.h>
 
@@ -7,8 +7,8 @@
 #include <variant>
 #include <vector>
 
-#include "scenario/scenario_run.h"
-#include "text/lines.h"
+#include "analysis/text/lines.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft {
 namespace {

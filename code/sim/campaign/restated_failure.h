@@ -5,7 +5,7 @@
 
 #include <optional>
 
-#include "campaign/draw.h"
+#include "sim/campaign/draw.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "campaign/scene.h"
+#include "sim/campaign/scene.h"
 
 #include <fmt/format.h>
 

@@ -7,8 +7,8 @@
 #include <optional>
 #include <string>
 
-#include "campaign/dice.h"
-#include "campaign/script.h"
+#include "sim/campaign/dice.h"
+#include "sim/campaign/script.h"
 
 namespace raft {
 

@@ -1,13 +1,13 @@
-#include "campaign/script.h"
+#include "sim/campaign/script.h"
 
 #include <algorithm>
 #include <utility>
 #include <variant>
 
-#include "campaign/cost_drills.h"
-#include "core/ensure.h"
-#include "scenario/scenario.h"
-#include "text/lines.h"
+#include "analysis/text/lines.h"
+#include "raft/core/ensure.h"
+#include "sim/campaign/cost_drills.h"
+#include "sim/scenario/scenario.h"
 
 namespace raft {
 namespace {

@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "membership/configuration.h"
-#include "scenario/session.h"
-#include "simulation/catalogue.h"
+#include "raft/membership/configuration.h"
+#include "sim/scenario/session.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "campaign/shorten.h"
+#include "sim/campaign/shorten.h"
 
 #include <fmt/format.h>
 
@@ -8,12 +8,12 @@
 #include <map>
 #include <utility>
 
-#include "campaign/restated_failure.h"
-#include "core/ensure.h"
-#include "scenario/scenario_printer.h"
-#include "scenario/scenario_run.h"
-#include "scenario/shrink.h"
-#include "text/lines.h"
+#include "analysis/text/lines.h"
+#include "raft/core/ensure.h"
+#include "sim/campaign/restated_failure.h"
+#include "sim/scenario/scenario_printer.h"
+#include "sim/scenario/scenario_run.h"
+#include "sim/scenario/shrink.h"
 
 namespace raft {
 namespace {

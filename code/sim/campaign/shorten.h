@@ -12,9 +12,9 @@
 #include <string>
 #include <vector>
 
-#include "campaign/draw.h"
-#include "invariants/violation.h"
-#include "simulation/catalogue.h"
+#include "analysis/invariants/violation.h"
+#include "sim/campaign/draw.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 

@@ -5,7 +5,7 @@
 
 #include <array>
 
-#include "campaign/trouble.h"
+#include "sim/campaign/trouble.h"
 
 namespace raft {
 namespace {

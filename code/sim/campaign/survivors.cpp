@@ -1,13 +1,13 @@
-#include "campaign/survivors.h"
+#include "sim/campaign/survivors.h"
 
 #include <fmt/format.h>
 
 #include <variant>
 #include <vector>
 
-#include "core/majority.h"
-#include "membership/configuration.h"
-#include "node/messages.h"
+#include "raft/core/majority.h"
+#include "raft/membership/configuration.h"
+#include "raft/node/messages.h"
 
 namespace raft {
 namespace {

@@ -4,7 +4,7 @@
 /// majority of the servers can work and reach each other (paper section 5.6); so that is what is
 /// drawn, and no more than that.
 
-#include "campaign/scene.h"
+#include "sim/campaign/scene.h"
 
 namespace raft {
 

@@ -1,8 +1,8 @@
-#include "campaign/tally.h"
+#include "sim/campaign/tally.h"
 
 #include <algorithm>
 
-#include "membership/configuration.h"
+#include "raft/membership/configuration.h"
 
 namespace raft {
 namespace {

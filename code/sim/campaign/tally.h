@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "simulation/stage.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 

@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "campaign/trouble.h"
+#include "sim/campaign/trouble.h"
 
 namespace raft {
 namespace {

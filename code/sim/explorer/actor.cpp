@@ -1,4 +1,4 @@
-#include "explorer/actor.h"
+#include "sim/explorer/actor.h"
 
 namespace raft {
 

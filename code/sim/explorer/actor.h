@@ -13,15 +13,15 @@
 #include <variant>
 #include <vector>
 
-#include "explorer/known_digests.h"
-#include "explorer/memory.h"
-#include "explorer/pending_read.h"
-#include "invariants/observer.h"
-#include "invariants/view.h"
-#include "invariants/violation.h"
-#include "node/any_message.h"
-#include "simulation/catalogue.h"
-#include "simulation/input.h"
+#include "analysis/invariants/observer.h"
+#include "analysis/invariants/view.h"
+#include "analysis/invariants/violation.h"
+#include "raft/node/any_message.h"
+#include "sim/explorer/known_digests.h"
+#include "sim/explorer/memory.h"
+#include "sim/explorer/pending_read.h"
+#include "sim/simulation/catalogue.h"
+#include "sim/simulation/input.h"
 
 namespace raft {
 

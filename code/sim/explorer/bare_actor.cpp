@@ -1,4 +1,4 @@
-#include "explorer/bare_actor.h"
+#include "sim/explorer/bare_actor.h"
 
 #include <utility>
 

@@ -7,8 +7,8 @@
 #include <cstdint>
 #include <memory>
 
-#include "explorer/actor.h"
-#include "simulation/host.h"
+#include "sim/explorer/actor.h"
+#include "sim/simulation/host.h"
 
 namespace raft {
 

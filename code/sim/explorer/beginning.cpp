@@ -1,4 +1,4 @@
-#include "explorer/beginning.h"
+#include "sim/explorer/beginning.h"
 
 #include <fmt/format.h>
 
@@ -6,9 +6,9 @@
 #include <memory>
 #include <utility>
 
-#include "core/ensure.h"
-#include "explorer/bare_actor.h"
-#include "explorer/whole_actor.h"
+#include "raft/core/ensure.h"
+#include "sim/explorer/bare_actor.h"
+#include "sim/explorer/whole_actor.h"
 
 namespace raft {
 namespace {

@@ -6,9 +6,9 @@
 #include <expected>
 #include <string>
 
-#include "explorer/bounds.h"
-#include "explorer/world.h"
-#include "simulation/stage.h"
+#include "sim/explorer/bounds.h"
+#include "sim/explorer/world.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 

@@ -1,12 +1,12 @@
-#include "explorer/counterexample.h"
+#include "sim/explorer/counterexample.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/ensure.h"
-#include "scenario/scenario_printer.h"
-#include "scenario/scenario_text.h"
-#include "text/lines.h"
+#include "analysis/text/lines.h"
+#include "raft/core/ensure.h"
+#include "sim/scenario/scenario_printer.h"
+#include "sim/scenario/scenario_text.h"
 
 namespace raft {
 namespace {

@@ -6,11 +6,11 @@
 #include <span>
 #include <string>
 
-#include "explorer/beginning.h"
-#include "explorer/moves.h"
-#include "explorer/world.h"
-#include "scenario/scenario.h"
-#include "scenario/session.h"
+#include "sim/explorer/beginning.h"
+#include "sim/explorer/moves.h"
+#include "sim/explorer/world.h"
+#include "sim/scenario/scenario.h"
+#include "sim/scenario/session.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "explorer/fingerprint.h"
+#include "sim/explorer/fingerprint.h"
 
 #include <algorithm>
 #include <array>

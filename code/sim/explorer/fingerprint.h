@@ -11,7 +11,7 @@
 
 #include <cstdint>
 
-#include "explorer/world.h"
+#include "sim/explorer/world.h"
 
 namespace raft {
 

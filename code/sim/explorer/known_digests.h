@@ -7,8 +7,8 @@
 #include <cstdint>
 #include <utility>
 
-#include "core/vocabulary.h"
-#include "invariants/relabelled_digest.h"
+#include "analysis/invariants/relabelled_digest.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

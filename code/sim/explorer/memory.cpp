@@ -1,4 +1,4 @@
-#include "explorer/memory.h"
+#include "sim/explorer/memory.h"
 
 namespace raft {
 

@@ -7,8 +7,8 @@
 #include <memory>
 #include <vector>
 
-#include "explorer/known_digests.h"
-#include "invariants/invariants.h"
+#include "analysis/invariants/invariants.h"
+#include "sim/explorer/known_digests.h"
 
 namespace raft {
 

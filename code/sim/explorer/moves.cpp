@@ -1,9 +1,9 @@
-#include "explorer/moves.h"
+#include "sim/explorer/moves.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "trace/message_kind.h"
+#include "analysis/trace/message_kind.h"
 
 namespace raft {
 namespace {

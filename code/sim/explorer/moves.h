@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "explorer/world.h"
-#include "invariants/violation.h"
+#include "analysis/invariants/violation.h"
+#include "sim/explorer/world.h"
 
 namespace raft {
 

@@ -1,9 +1,9 @@
-#include "explorer/pending_read.h"
+#include "sim/explorer/pending_read.h"
 
 #include <fmt/format.h>
 
-#include "explorer/world.h"
-#include "simulation/driver.h"
+#include "sim/explorer/world.h"
+#include "sim/simulation/driver.h"
 
 namespace raft {
 

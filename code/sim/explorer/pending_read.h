@@ -8,8 +8,8 @@
 #include <string>
 #include <tuple>
 
-#include "core/vocabulary.h"
-#include "invariants/violation.h"
+#include "analysis/invariants/violation.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

@@ -1,11 +1,11 @@
-#include "explorer/search.h"
+#include "sim/explorer/search.h"
 
 #include <algorithm>
 #include <limits>
 #include <utility>
 
-#include "core/ensure.h"
-#include "explorer/fingerprint.h"
+#include "raft/core/ensure.h"
+#include "sim/explorer/fingerprint.h"
 
 namespace raft {
 

@@ -13,11 +13,11 @@
 #include <optional>
 #include <vector>
 
-#include "explorer/beginning.h"
-#include "explorer/moves.h"
-#include "explorer/seen.h"
-#include "explorer/world.h"
-#include "invariants/violation.h"
+#include "analysis/invariants/violation.h"
+#include "sim/explorer/beginning.h"
+#include "sim/explorer/moves.h"
+#include "sim/explorer/seen.h"
+#include "sim/explorer/world.h"
 
 namespace raft {
 

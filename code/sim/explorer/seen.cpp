@@ -1,4 +1,4 @@
-#include "explorer/seen.h"
+#include "sim/explorer/seen.h"
 
 #include <algorithm>
 #include <limits>

@@ -1,4 +1,4 @@
-#include "explorer/whole_actor.h"
+#include "sim/explorer/whole_actor.h"
 
 #include <algorithm>
 #include <iterator>
@@ -6,7 +6,7 @@
 #include <utility>
 #include <variant>
 
-#include "storage/disk.h"
+#include "raft/storage/disk.h"
 
 namespace raft {
 namespace {

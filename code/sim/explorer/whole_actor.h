@@ -13,8 +13,8 @@
 #include <optional>
 #include <vector>
 
-#include "explorer/actor.h"
-#include "simulation/driver.h"
+#include "sim/explorer/actor.h"
+#include "sim/simulation/driver.h"
 
 namespace raft {
 

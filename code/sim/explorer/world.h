@@ -10,14 +10,14 @@
 #include <utility>
 #include <vector>
 
-#include "explorer/actor.h"
-#include "explorer/bounds.h"
-#include "explorer/known_digests.h"
-#include "explorer/memory.h"
-#include "explorer/pending_read.h"
-#include "invariants/relabelled_digest.h"
-#include "node/any_message.h"
-#include "simulation/catalogue.h"
+#include "analysis/invariants/relabelled_digest.h"
+#include "raft/node/any_message.h"
+#include "sim/explorer/actor.h"
+#include "sim/explorer/bounds.h"
+#include "sim/explorer/known_digests.h"
+#include "sim/explorer/memory.h"
+#include "sim/explorer/pending_read.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "member_sim/auth_model.h"
+#include "sim/member_sim/auth_model.h"
 
 #include <algorithm>
 #include <variant>

@@ -1,7 +1,7 @@
 #pragma once
 /// @file
-/// The model's users, roles and sessions. It shares only the types of requests with code/security/,
-/// so that a bug there does not hide itself.
+/// The model's users, roles and sessions. It shares only the types of requests with
+/// code/raftd/security/, so that a bug there does not hide itself.
 
 #include <cstdint>
 #include <expected>
@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "member/request.h"
+#include "raftd/member/request.h"
 
 namespace raft::member_sim {
 

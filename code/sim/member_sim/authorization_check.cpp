@@ -1,4 +1,4 @@
-#include "member_sim/authorization_check.h"
+#include "sim/member_sim/authorization_check.h"
 
 #include <algorithm>
 #include <array>

@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <optional>
 
-#include "member_sim/model.h"
+#include "sim/member_sim/model.h"
 
 namespace raft::member_sim {
 

@@ -2,15 +2,15 @@
 /// @file
 /// Known bugs, which show that the simulation finds real faults. Each disables one rule.
 ///
-/// Most rules are statements of code/member/, code/coordination/ or code/security/ that follow a
-/// comment "rule: NAME". They can be disabled only in the library raft-member-switchable
-/// (switchable.cmake). The simulation imitates the lack of the other rules around the member's
-/// interface.
+/// Most rules are statements of code/raftd/member/, code/raft/coordination/ or code/raftd/security/
+/// that follow a comment "rule: NAME". They can be disabled only in the library
+/// raft-member-switchable (switchable.cmake). The simulation imitates the lack of the other rules
+/// around the member's interface.
 
 #include <array>
 #include <string_view>
 
-#include "member_sim/guarantee.h"
+#include "sim/member_sim/guarantee.h"
 
 namespace raft::member_sim {
 

@@ -1,4 +1,4 @@
-#include "member_sim/campaign.h"
+#include "sim/member_sim/campaign.h"
 
 #include <atomic>
 #include <future>

@@ -6,7 +6,7 @@
 #include <functional>
 #include <optional>
 
-#include "member_sim/run.h"
+#include "sim/member_sim/run.h"
 
 namespace raft::member_sim {
 

@@ -1,4 +1,4 @@
-#include "member_sim/change_ledger.h"
+#include "sim/member_sim/change_ledger.h"
 
 #include <fmt/format.h>
 

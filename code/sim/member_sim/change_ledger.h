@@ -7,8 +7,8 @@
 #include <string>
 #include <tuple>
 
-#include "member/member_change.h"
-#include "member_sim/report.h"
+#include "raftd/member/member_change.h"
+#include "sim/member_sim/report.h"
 
 namespace raft::member_sim {
 

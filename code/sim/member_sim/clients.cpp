@@ -1,4 +1,4 @@
-#include "member_sim/clients.h"
+#include "sim/member_sim/clients.h"
 
 #include <fmt/format.h>
 
@@ -7,10 +7,10 @@
 #include <variant>
 #include <vector>
 
-#include "member_sim/authorization_check.h"
-#include "member_sim/bugs.h"
-#include "member_sim/request_words.h"
-#include "store/encoding.h"
+#include "raftd/store/encoding.h"
+#include "sim/member_sim/authorization_check.h"
+#include "sim/member_sim/bugs.h"
+#include "sim/member_sim/request_words.h"
 
 namespace raft::member_sim {
 namespace {

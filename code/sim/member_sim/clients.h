@@ -11,9 +11,9 @@
 #include <string>
 #include <string_view>
 
-#include "member_sim/health.h"
-#include "member_sim/history.h"
-#include "member_sim/simulated_cluster.h"
+#include "sim/member_sim/health.h"
+#include "sim/member_sim/history.h"
+#include "sim/member_sim/simulated_cluster.h"
 
 namespace raft::member_sim {
 

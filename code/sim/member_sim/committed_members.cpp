@@ -1,4 +1,4 @@
-#include "member_sim/committed_members.h"
+#include "sim/member_sim/committed_members.h"
 
 #include <algorithm>
 #include <utility>

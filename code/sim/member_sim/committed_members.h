@@ -7,8 +7,8 @@
 #include <map>
 #include <set>
 
-#include "member_sim/change_ledger.h"
-#include "member_sim/world.h"
+#include "sim/member_sim/change_ledger.h"
+#include "sim/member_sim/world.h"
 
 namespace raft::member_sim {
 

@@ -5,7 +5,7 @@
 #include <memory>
 #include <vector>
 
-#include "member_sim/workloads.h"
+#include "sim/member_sim/workloads.h"
 
 namespace raft::member_sim {
 namespace {

@@ -4,8 +4,8 @@
 #include <memory>
 #include <utility>
 
-#include "member_sim/bugs.h"
-#include "member_sim/environment.h"
+#include "sim/member_sim/bugs.h"
+#include "sim/member_sim/environment.h"
 
 namespace raft::member_sim {
 

@@ -1,4 +1,4 @@
-#include "member_sim/disk_replacement.h"
+#include "sim/member_sim/disk_replacement.h"
 
 #include <optional>
 #include <utility>

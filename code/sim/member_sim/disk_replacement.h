@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-#include "member_sim/membership_client.h"
+#include "sim/member_sim/membership_client.h"
 
 namespace raft::member_sim {
 

@@ -1,7 +1,7 @@
 // The machines of an Environment: their driver loop, disks and faults. simulated_network.cpp has
 // the messages, and directories.cpp has the check of incarnation numbers.
 
-#include "member_sim/environment.h"
+#include "sim/member_sim/environment.h"
 
 #include <algorithm>
 #include <chrono>

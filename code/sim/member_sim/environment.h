@@ -12,10 +12,10 @@
 #include <utility>
 #include <vector>
 
-#include "campaign/dice.h"
-#include "core/random.h"
-#include "member_sim/machine.h"
-#include "member_sim/report.h"
+#include "raft/core/random.h"
+#include "sim/campaign/dice.h"
+#include "sim/member_sim/machine.h"
+#include "sim/member_sim/report.h"
 
 namespace raft::member_sim {
 

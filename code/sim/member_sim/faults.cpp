@@ -1,4 +1,4 @@
-#include "member_sim/faults.h"
+#include "sim/member_sim/faults.h"
 
 #include <algorithm>
 #include <cstdint>

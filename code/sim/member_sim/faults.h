@@ -2,9 +2,9 @@
 /// @file
 /// The faults of a plan.
 
-#include "campaign/dice.h"
-#include "member_sim/environment.h"
-#include "member_sim/plan.h"
+#include "sim/campaign/dice.h"
+#include "sim/member_sim/environment.h"
+#include "sim/member_sim/plan.h"
 
 namespace raft::member_sim {
 

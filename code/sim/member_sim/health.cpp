@@ -1,4 +1,4 @@
-#include "member_sim/health.h"
+#include "sim/member_sim/health.h"
 
 #include <algorithm>
 

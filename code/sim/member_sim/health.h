@@ -8,7 +8,7 @@
 #include <map>
 #include <optional>
 
-#include "member_sim/simulated_cluster.h"
+#include "sim/member_sim/simulated_cluster.h"
 
 namespace raft::member_sim {
 

@@ -1,4 +1,4 @@
-#include "member_sim/history.h"
+#include "sim/member_sim/history.h"
 
 #include <fmt/format.h>
 
@@ -7,9 +7,9 @@
 #include <tuple>
 #include <variant>
 
-#include "member_sim/authorization_check.h"
-#include "security/words.h"
-#include "store/encoding.h"
+#include "raftd/security/words.h"
+#include "raftd/store/encoding.h"
+#include "sim/member_sim/authorization_check.h"
 
 namespace raft::member_sim {
 

@@ -12,9 +12,9 @@
 #include <string_view>
 #include <utility>
 
-#include "member_sim/host.h"
-#include "member_sim/model.h"
-#include "member_sim/report.h"
+#include "sim/member_sim/host.h"
+#include "sim/member_sim/model.h"
+#include "sim/member_sim/report.h"
 
 namespace raft::member_sim {
 

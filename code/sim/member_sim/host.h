@@ -4,8 +4,8 @@
 
 #include <memory>
 
-#include "member/member.h"
-#include "member_sim/machine.h"
+#include "raftd/member/member.h"
+#include "sim/member_sim/machine.h"
 
 namespace raft::member_sim {
 

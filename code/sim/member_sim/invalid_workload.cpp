@@ -3,7 +3,7 @@
 #include <string>
 #include <utility>
 
-#include "member_sim/workloads.h"
+#include "sim/member_sim/workloads.h"
 
 namespace raft::member_sim {
 namespace {

@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-#include "member_sim/workloads.h"
+#include "sim/member_sim/workloads.h"
 
 namespace raft::member_sim {
 namespace {

@@ -9,9 +9,9 @@
 #include <variant>
 #include <vector>
 
-#include "member_sim/authorization_check.h"
-#include "member_sim/request_words.h"
-#include "member_sim/workloads.h"
+#include "sim/member_sim/authorization_check.h"
+#include "sim/member_sim/request_words.h"
+#include "sim/member_sim/workloads.h"
 
 namespace raft::member_sim {
 namespace {

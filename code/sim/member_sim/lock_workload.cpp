@@ -7,10 +7,10 @@
 #include <string>
 #include <utility>
 
-#include "member/election_observer.h"
-#include "member/lock_waiter.h"
-#include "member_sim/request_words.h"
-#include "member_sim/workloads.h"
+#include "raftd/member/election_observer.h"
+#include "raftd/member/lock_waiter.h"
+#include "sim/member_sim/request_words.h"
+#include "sim/member_sim/workloads.h"
 
 namespace raft::member_sim {
 namespace {

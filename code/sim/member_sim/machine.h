@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "coordination/incarnations.h"
-#include "member/settings.h"
-#include "member_sim/scheduler.h"
-#include "storage/simulated_disk.h"
+#include "raft/coordination/incarnations.h"
+#include "raft/storage/simulated_disk.h"
+#include "raftd/member/settings.h"
+#include "sim/member_sim/scheduler.h"
 
 namespace raft::member_sim {
 

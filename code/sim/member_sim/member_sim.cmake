@@ -3,14 +3,15 @@
 #
 #   raft-member             the member as raftd runs it
 #   raft-member-switchable  a copy in which the known bugs can be switched on
-raft_library(member-simulation member_sim)
+raft_library(member-simulation FOLDERS member_sim)
 target_sources(raft-member-simulation PRIVATE scenario/shrink.cpp)
 target_link_libraries(raft-member-simulation PUBLIC raft-store raft-traces Threads::Threads)
 
-set(switchable_sources ${MEMBER_SOURCES})
-foreach(name coordination/change_queue coordination/forwarding member/cluster member/compactor
-    member/lessor member/member_change member/request_path member/watch_dispatcher security/guard)
-  set(source ${CMAKE_CURRENT_SOURCE_DIR}/${name}.cpp)
+get_target_property(switchable_sources raft-member SOURCES)
+foreach(name raft/coordination/change_queue raft/coordination/forwarding raftd/member/cluster
+    raftd/member/compactor raftd/member/lessor raftd/member/member_change raftd/member/request_path
+    raftd/member/watch_dispatcher raftd/security/guard)
+  set(source ${PROJECT_SOURCE_DIR}/code/${name}.cpp)
   set(copy ${CMAKE_CURRENT_BINARY_DIR}/generated/member_sim/${name}.cpp)
   add_custom_command(OUTPUT ${copy}
     COMMAND ${CMAKE_COMMAND} -DSOURCE=${source} -DCOPY=${copy}
@@ -20,7 +21,7 @@ foreach(name coordination/change_queue coordination/forwarding member/cluster me
   list(REMOVE_ITEM switchable_sources ${source})
   list(APPEND switchable_sources ${copy})
 endforeach()
-add_library(raft-member-switchable STATIC ${switchable_sources} $<TARGET_OBJECTS:raft-member-node>)
+add_library(raft-member-switchable STATIC ${switchable_sources})
 target_link_libraries(raft-member-switchable PUBLIC raft-store raft-traces)
 
 set_target_properties(raft-member-simulation raft-member-switchable PROPERTIES EXCLUDE_FROM_ALL ON)

@@ -1,4 +1,4 @@
-#include "member_sim/membership_client.h"
+#include "sim/member_sim/membership_client.h"
 
 #include <utility>
 #include <variant>

@@ -7,8 +7,8 @@
 #include <optional>
 #include <string>
 
-#include "member_sim/committed_members.h"
-#include "member_sim/world.h"
+#include "sim/member_sim/committed_members.h"
+#include "sim/member_sim/world.h"
 
 namespace raft::member_sim {
 

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "member_sim/disk_replacement.h"
-#include "member_sim/workloads.h"
+#include "sim/member_sim/disk_replacement.h"
+#include "sim/member_sim/workloads.h"
 
 namespace raft::member_sim {
 namespace {

@@ -1,4 +1,4 @@
-#include "member_sim/model.h"
+#include "sim/member_sim/model.h"
 
 #include <algorithm>
 #include <compare>
@@ -6,10 +6,10 @@
 #include <utility>
 #include <variant>
 
-#include "core/random.h"
-#include "member_sim/authorization_check.h"
-#include "store/encoding.h"
-#include "trace/cases.h"
+#include "analysis/trace/cases.h"
+#include "raft/core/random.h"
+#include "raftd/store/encoding.h"
+#include "sim/member_sim/authorization_check.h"
 
 namespace raft::member_sim {
 namespace {

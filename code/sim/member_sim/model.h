@@ -1,7 +1,7 @@
 #pragma once
 /// @file
 /// What etcd's API specifies, in the simplest possible form: a full copy of the keys for every
-/// revision. It shares no logic with the store, the member or code/security/.
+/// revision. It shares no logic with the store, the member or code/raftd/security/.
 
 #include <cstddef>
 #include <cstdint>
@@ -12,10 +12,10 @@
 #include <string_view>
 #include <vector>
 
-#include "member_sim/auth_model.h"
-#include "member_sim/scheduler.h"
-#include "security/guarded_store.h"
-#include "store/responses.h"
+#include "raftd/security/guarded_store.h"
+#include "raftd/store/responses.h"
+#include "sim/member_sim/auth_model.h"
+#include "sim/member_sim/scheduler.h"
 
 namespace raft::member_sim {
 

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "member_sim/workloads.h"
+#include "sim/member_sim/workloads.h"
 
 namespace raft::member_sim {
 namespace {

@@ -1,11 +1,11 @@
-#include "member_sim/plan.h"
+#include "sim/member_sim/plan.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 
-#include "campaign/dice.h"
+#include "sim/campaign/dice.h"
 
 namespace raft::member_sim {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "member_sim/simulated_cluster.h"
+#include "sim/member_sim/simulated_cluster.h"
 
 namespace raft::member_sim {
 

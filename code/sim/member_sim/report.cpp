@@ -1,11 +1,11 @@
-#include "member_sim/report.h"
+#include "sim/member_sim/report.h"
 
 #include <fmt/format.h>
 
 #include <utility>
 #include <variant>
 
-#include "security/words.h"
+#include "raftd/security/words.h"
 
 namespace raft::member_sim {
 namespace {

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "member_sim/coverage.h"
-#include "member_sim/guarantee.h"
-#include "member_sim/scheduler.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "sim/member_sim/coverage.h"
+#include "sim/member_sim/guarantee.h"
+#include "sim/member_sim/scheduler.h"
 
 namespace raft::member_sim {
 

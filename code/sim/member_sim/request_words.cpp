@@ -1,4 +1,4 @@
-#include "member_sim/request_words.h"
+#include "sim/member_sim/request_words.h"
 
 #include <fmt/format.h>
 
@@ -7,8 +7,8 @@
 #include <variant>
 #include <vector>
 
-#include "security/words.h"
-#include "store/words.h"
+#include "raftd/security/words.h"
+#include "raftd/store/words.h"
 
 namespace raft::member_sim {
 namespace {

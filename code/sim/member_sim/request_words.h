@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "member/request.h"
+#include "raftd/member/request.h"
 
 namespace raft::member_sim {
 

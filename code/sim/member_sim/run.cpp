@@ -1,4 +1,4 @@
-#include "member_sim/run.h"
+#include "sim/member_sim/run.h"
 
 #include <algorithm>
 #include <array>
@@ -13,9 +13,9 @@
 #include <variant>
 #include <vector>
 
-#include "member_sim/faults.h"
-#include "member_sim/request_words.h"
-#include "member_sim/workloads.h"
+#include "sim/member_sim/faults.h"
+#include "sim/member_sim/request_words.h"
+#include "sim/member_sim/workloads.h"
 
 namespace raft::member_sim {
 namespace {

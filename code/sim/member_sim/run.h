@@ -2,9 +2,9 @@
 /// @file
 /// Runs one plan, and shrinks a plan that fails.
 
-#include "member_sim/bugs.h"
-#include "member_sim/plan.h"
-#include "member_sim/report.h"
+#include "sim/member_sim/bugs.h"
+#include "sim/member_sim/plan.h"
+#include "sim/member_sim/report.h"
 
 namespace raft::member_sim {
 

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/move_only_function.h"
+#include "raft/core/move_only_function.h"
 
 namespace raft::member_sim {
 

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "member_sim/run.h"
-#include "scenario/shrink.h"
+#include "sim/member_sim/run.h"
+#include "sim/scenario/shrink.h"
 
 namespace raft::member_sim {
 namespace {

@@ -1,4 +1,4 @@
-#include "member_sim/simulated_cluster.h"
+#include "sim/member_sim/simulated_cluster.h"
 
 #include <fmt/format.h>
 
@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "core/ensure.h"
-#include "security/guarded_image.h"
-#include "storage/manifest.h"
-#include "storage/snapshot_file.h"
+#include "raft/core/ensure.h"
+#include "raft/storage/manifest.h"
+#include "raft/storage/snapshot_file.h"
+#include "raftd/security/guarded_image.h"
 
 namespace raft::member_sim {
 namespace {

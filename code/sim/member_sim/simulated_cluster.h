@@ -9,9 +9,9 @@
 #include <variant>
 #include <vector>
 
-#include "core/move_only_function.h"
-#include "member_sim/environment.h"
-#include "member_sim/host.h"
+#include "raft/core/move_only_function.h"
+#include "sim/member_sim/environment.h"
+#include "sim/member_sim/host.h"
 
 namespace raft::member_sim {
 

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "member_sim/environment.h"
+#include "sim/member_sim/environment.h"
 
 namespace raft::member_sim {
 

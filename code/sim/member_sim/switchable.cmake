@@ -8,4 +8,4 @@ string(REGEX REPLACE "// rule: ([a-z-]+)\n( *)([^\n]*;)\n"
 if(text MATCHES "// rule: ")
   message(FATAL_ERROR "${SOURCE}: a rule must be followed by one whole statement on one line")
 endif()
-file(WRITE ${COPY} "#include \"member_sim/bugs.h\"\n#line 1 \"${SOURCE}\"\n${text}")
+file(WRITE ${COPY} "#include \"sim/member_sim/bugs.h\"\n#line 1 \"${SOURCE}\"\n${text}")

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "member_sim/host.h"
-#include "store/watches.h"
+#include "raftd/store/watches.h"
+#include "sim/member_sim/host.h"
 
 namespace raft::member_sim {
 

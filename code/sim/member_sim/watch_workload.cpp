@@ -9,11 +9,11 @@
 #include <utility>
 #include <vector>
 
-#include "member_sim/authorization_check.h"
-#include "member_sim/bugs.h"
-#include "member_sim/request_words.h"
-#include "member_sim/watch_client.h"
-#include "member_sim/workloads.h"
+#include "sim/member_sim/authorization_check.h"
+#include "sim/member_sim/bugs.h"
+#include "sim/member_sim/request_words.h"
+#include "sim/member_sim/watch_client.h"
+#include "sim/member_sim/workloads.h"
 
 namespace raft::member_sim {
 namespace {

@@ -6,7 +6,7 @@
 #include <optional>
 #include <set>
 
-#include "member_sim/world.h"
+#include "sim/member_sim/world.h"
 
 namespace raft::member_sim {
 

@@ -1,11 +1,11 @@
-#include "member_sim/world.h"
+#include "sim/member_sim/world.h"
 
 #include <algorithm>
 #include <cstddef>
 #include <string_view>
 #include <vector>
 
-#include "member_sim/request_words.h"
+#include "sim/member_sim/request_words.h"
 
 namespace raft::member_sim {
 namespace {

@@ -9,9 +9,9 @@
 #include <string>
 #include <utility>
 
-#include "campaign/dice.h"
-#include "member_sim/clients.h"
-#include "member_sim/plan.h"
+#include "sim/campaign/dice.h"
+#include "sim/member_sim/clients.h"
+#include "sim/member_sim/plan.h"
 
 namespace raft::member_sim {
 

@@ -8,9 +8,9 @@
 #include <span>
 #include <string>
 
-#include "plain_host/database_disk.h"
-#include "plain_host/database_input.h"
-#include "simulation/driver.h"
+#include "sim/plain_host/database_disk.h"
+#include "sim/plain_host/database_input.h"
+#include "sim/simulation/driver.h"
 
 namespace raft::plain_host {
 

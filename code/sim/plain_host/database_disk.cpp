@@ -1,4 +1,4 @@
-#include "plain_host/database_disk.h"
+#include "sim/plain_host/database_disk.h"
 
 #include <algorithm>
 #include <variant>

@@ -12,11 +12,11 @@
 #include <utility>
 #include <vector>
 
-#include "core/random.h"
-#include "invariants/relabelled_digest.h"
-#include "plain_host/switchable/cluster/disk.h"
-#include "simulation/disk_model.h"
-#include "storage/disk.h"
+#include "analysis/invariants/relabelled_digest.h"
+#include "raft/core/random.h"
+#include "raft/storage/disk.h"
+#include "sim/plain_host/switchable/cluster/disk.h"
+#include "sim/simulation/disk_model.h"
 
 namespace raft::plain_host {
 

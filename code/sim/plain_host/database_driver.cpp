@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "plain_host/database.h"
-#include "simulation/cloned.h"
-#include "simulation/step_scope.h"
+#include "sim/plain_host/database.h"
+#include "sim/simulation/cloned.h"
+#include "sim/simulation/step_scope.h"
 
 namespace raft::plain_host {
 namespace {

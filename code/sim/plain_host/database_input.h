@@ -5,7 +5,7 @@
 #include <string>
 #include <variant>
 
-#include "simulation/driver.h"
+#include "sim/simulation/driver.h"
 
 namespace raft::plain_host {
 

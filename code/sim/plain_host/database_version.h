@@ -14,9 +14,9 @@
 #include <utility>
 #include <variant>
 
-#include "plain_host/database.h"
-#include "plain_host/plain_host.h"
-#include "plain_host/switchable/cluster/text.h"
+#include "sim/plain_host/database.h"
+#include "sim/plain_host/plain_host.h"
+#include "sim/plain_host/switchable/cluster/text.h"
 
 namespace raft::plain_host {
 

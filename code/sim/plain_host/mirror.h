@@ -10,9 +10,9 @@
 #include <utility>
 #include <variant>
 
-#include "core/checksum.h"
-#include "plain_host/translation.h"
-#include "simulation/host.h"
+#include "raft/core/checksum.h"
+#include "sim/plain_host/translation.h"
+#include "sim/simulation/host.h"
 
 namespace raft::plain_host {
 

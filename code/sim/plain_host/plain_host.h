@@ -9,10 +9,10 @@
 #include <utility>
 #include <variant>
 
-#include "plain_host/mirror.h"
-#include "plain_host/server_call.h"
-#include "plain_host/steps.h"
-#include "simulation/host.h"
+#include "sim/plain_host/mirror.h"
+#include "sim/plain_host/server_call.h"
+#include "sim/plain_host/steps.h"
+#include "sim/simulation/host.h"
 
 namespace raft::plain_host {
 

@@ -8,20 +8,20 @@
 #include <utility>
 #include <vector>
 
-#include "plain_host/database_version.h"
-#include "plain_host/plain_host.h"
-#include "plain_host/switchable/availability.h"
-#include "plain_host/switchable/before_no_op.h"
-#include "plain_host/switchable/clients.h"
-#include "plain_host/switchable/cluster.h"
-#include "plain_host/switchable/compaction.h"
-#include "plain_host/switchable/election.h"
-#include "plain_host/switchable/membership.h"
-#include "plain_host/switchable/replication.h"
-#include "plain_host/switchable/safety.h"
-#include "plain_host/switchable/storage.h"
-#include "simulation/catalogue.h"
-#include "simulation/chapter_nodes.h"
+#include "sim/plain_host/database_version.h"
+#include "sim/plain_host/plain_host.h"
+#include "sim/plain_host/switchable/availability.h"
+#include "sim/plain_host/switchable/before_no_op.h"
+#include "sim/plain_host/switchable/clients.h"
+#include "sim/plain_host/switchable/cluster.h"
+#include "sim/plain_host/switchable/compaction.h"
+#include "sim/plain_host/switchable/election.h"
+#include "sim/plain_host/switchable/membership.h"
+#include "sim/plain_host/switchable/replication.h"
+#include "sim/plain_host/switchable/safety.h"
+#include "sim/plain_host/switchable/storage.h"
+#include "sim/simulation/catalogue.h"
+#include "sim/simulation/chapter_nodes.h"
 
 namespace raft {
 namespace {

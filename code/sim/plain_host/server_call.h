@@ -2,7 +2,7 @@
 /// @file
 /// Marks the time during which the plain Raft's code runs.
 
-#include "plain_host/rule_switch.h"
+#include "sim/plain_host/rule_switch.h"
 
 namespace raft::plain_host {
 

@@ -1,4 +1,4 @@
-#include "plain_host/step_recorder.h"
+#include "sim/plain_host/step_recorder.h"
 
 #include <array>
 #include <memory>

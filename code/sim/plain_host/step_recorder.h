@@ -6,9 +6,9 @@
 #include <cstddef>
 #include <string>
 
-#include "plain_host/step_values.h"
-#include "simulation/step_scope.h"
-#include "trace/marks.h"
+#include "analysis/trace/marks.h"
+#include "sim/plain_host/step_values.h"
+#include "sim/simulation/step_scope.h"
 
 namespace raft::plain_host {
 

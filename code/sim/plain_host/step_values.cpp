@@ -1,4 +1,4 @@
-#include "plain_host/step_values.h"
+#include "sim/plain_host/step_values.h"
 
 #include <cstdint>
 #include <span>
@@ -6,9 +6,9 @@
 #include <string_view>
 #include <variant>
 
-#include "rendering/words.h"
-#include "text/readable.h"
-#include "trace/message_kind.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/readable.h"
+#include "analysis/trace/message_kind.h"
 
 namespace raft::plain_host {
 namespace {

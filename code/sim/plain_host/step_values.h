@@ -7,10 +7,10 @@
 #include <optional>
 #include <set>
 
-#include "invariants/view.h"
-#include "plain_host/database_input.h"
-#include "plain_host/translation.h"
-#include "trace/recorded_step.h"
+#include "analysis/invariants/view.h"
+#include "analysis/trace/recorded_step.h"
+#include "sim/plain_host/database_input.h"
+#include "sim/plain_host/translation.h"
 
 namespace raft::plain_host {
 

@@ -7,10 +7,10 @@
 #include <utility>
 #include <variant>
 
-#include "node/gate.h"
-#include "plain_host/mirror.h"
-#include "plain_host/step_recorder.h"
-#include "plain_host/translation.h"
+#include "raft/node/gate.h"
+#include "sim/plain_host/mirror.h"
+#include "sim/plain_host/step_recorder.h"
+#include "sim/plain_host/translation.h"
 
 namespace raft::plain_host {
 

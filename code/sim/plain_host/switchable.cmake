@@ -5,7 +5,7 @@
 # Each copy gets a namespace of its own, plain_VERSION_FILE, so that all versions fit in one program
 # and share the files that they don't change. Namespace plain_VERSION has all names of a version.
 
-include(${CMAKE_CURRENT_LIST_DIR}/../cmake/chapter_versions.cmake)
+include(${CMAKE_CURRENT_LIST_DIR}/../../tools/cmake/chapter_versions.cmake)
 
 # Writing the same text again would recompile it.
 function(write_if_different path text)
@@ -15,7 +15,7 @@ endfunction()
 
 # Sets `result` to the text of a file in code/plain/, or of the file that it forwards to.
 function(read_plain_header name result)
-  cmake_path(SET source NORMALIZE ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../plain/${name})
+  cmake_path(SET source NORMALIZE ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../../plain/${name})
   get_property(known DIRECTORY PROPERTY CMAKE_CONFIGURE_DEPENDS)
   if(NOT source IN_LIST known) # Ninja rejects a duplicate
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
@@ -79,7 +79,7 @@ function(make_switchable_plain_header source version directory)
   list(JOIN includes " " imports)
   string(REPLACE "@" ";" imports "${imports}")
   string(REPLACE "namespace plain {" "namespace plain_${version}_${stem} { ${imports}" text "${text}")
-  string(PREPEND text "#include \"plain_host/rule_switch.h\"\n")
+  string(PREPEND text "#include \"sim/plain_host/rule_switch.h\"\n")
   # The simulator has its own disk, and WebAssembly has no POSIX.
   string(REGEX REPLACE "struct PosixDisk.*\n}  // namespace" "}  // namespace" text "${text}")
   string(REGEX REPLACE "#include <[a-z]+[.]h>" "" text "${text}")
@@ -91,7 +91,7 @@ endfunction()
 # Writes before_no_op.h: chapter 4's raft.h, but with chapter 3's end of become_leader. A replay shows
 # it as chapter 4's file, so the other functions keep their line numbers.
 function(make_header_before_no_op directory)
-  file(READ ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../plain/safety/raft.h finished)
+  file(READ ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../../plain/safety/raft.h finished)
   string(REGEX REPLACE "ticks = 0;\n +append[(]Entry[^\n]*\n  }\n" "send_heartbeats();\n  }\n\n"
     text "${finished}")
   if(text STREQUAL finished)
@@ -102,10 +102,11 @@ function(make_header_before_no_op directory)
   string(REPLACE "namespace plain {" "namespace plain_before_no_op {" text "${text}")
   string(REPLACE "marks_of_code_plain_safety" "marks_of_before_no_op" text "${text}")
   string(REPLACE "MARKS_OF_CODE_PLAIN_SAFETY" "MARKS_OF_BEFORE_NO_OP" text "${text}")
-  write_if_different(${directory}/before_no_op.h "#include \"plain_host/rule_switch.h\"\n${text}")
+  write_if_different(${directory}/before_no_op.h "#include \"sim/plain_host/rule_switch.h\"\n${text}")
 endfunction()
 
-# Lets a target include "plain_host/switchable/VERSION.h", which has all of a version but its sockets.
+# Lets a target include "sim/plain_host/switchable/VERSION.h", which has all of a version but its
+# sockets.
 function(include_switchable_plain_raft target)
   set(generated ${CMAKE_BINARY_DIR}/generated-plain)
   target_include_directories(${target} PRIVATE ${generated})
@@ -115,7 +116,7 @@ function(include_switchable_plain_raft target)
   endif()
   set_property(GLOBAL PROPERTY RAFT_SWITCHABLE_PLAIN_RAFT ON)
 
-  set(directory ${generated}/plain_host/switchable)
+  set(directory ${generated}/sim/plain_host/switchable)
   set(all_rules "")
   set(rewriter main rules tokens macros functions statements)
   list(TRANSFORM rewriter PREPEND ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/rewriter/)
@@ -129,7 +130,7 @@ function(include_switchable_plain_raft target)
     foreach(stem raft text encoding store permissions sessions timers watches files disk wal
         storage replica checker simulator fuzzer shrink)
       cmake_path(SET source NORMALIZE
-        ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../plain/${version}/${stem}.h)
+        ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../../plain/${version}/${stem}.h)
       if(NOT EXISTS ${source})
         continue()
       endif()

@@ -10,8 +10,8 @@
 #include <variant>
 #include <vector>
 
-#include "plain_host/mirror.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "sim/plain_host/mirror.h"
 
 namespace raft::plain_host {
 

@@ -13,9 +13,9 @@
 #include <variant>
 #include <vector>
 
-#include "core/log.h"
-#include "membership/configuration.h"
-#include "node/any_message.h"
+#include "raft/core/log.h"
+#include "raft/membership/configuration.h"
+#include "raft/node/any_message.h"
 
 namespace raft::plain_host {
 

@@ -1,4 +1,4 @@
-#include "scenario/action.h"
+#include "sim/scenario/action.h"
 
 namespace raft {
 

@@ -9,20 +9,20 @@
 #include <variant>
 #include <vector>
 
-#include "clients/client.h"
-#include "clients/read_request.h"
-#include "core/log.h"
-#include "core/server_set.h"
-#include "invariants/invariant.h"
-#include "scenario/condition.h"
-#include "scenario/forged.h"
-#include "simulation/catalogue.h"
-#include "simulation/disk_model.h"
-#include "simulation/file_fault.h"
-#include "simulation/message_filter.h"
-#include "simulation/network_model.h"
-#include "simulation/stage.h"
-#include "trace/event.h"
+#include "analysis/invariants/invariant.h"
+#include "analysis/trace/event.h"
+#include "raft/clients/client.h"
+#include "raft/clients/read_request.h"
+#include "raft/core/log.h"
+#include "raft/core/server_set.h"
+#include "sim/scenario/condition.h"
+#include "sim/scenario/forged.h"
+#include "sim/simulation/catalogue.h"
+#include "sim/simulation/disk_model.h"
+#include "sim/simulation/file_fault.h"
+#include "sim/simulation/message_filter.h"
+#include "sim/simulation/network_model.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 

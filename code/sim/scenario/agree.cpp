@@ -1,4 +1,4 @@
-#include "scenario/agree.h"
+#include "sim/scenario/agree.h"
 
 #include <fmt/format.h>
 
@@ -7,9 +7,9 @@
 #include <string>
 #include <variant>
 
-#include "scenario/conditions.h"
-#include "scenario/scenario_text.h"
-#include "text/counted.h"
+#include "analysis/text/counted.h"
+#include "sim/scenario/conditions.h"
+#include "sim/scenario/scenario_text.h"
 
 namespace raft {
 namespace {

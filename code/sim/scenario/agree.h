@@ -2,9 +2,9 @@
 /// @file
 /// The client of `agree`: it offers a command until the cluster has it.
 
-#include "scenario/director.h"
-#include "scenario/scenario.h"
-#include "simulation/stage.h"
+#include "sim/scenario/director.h"
+#include "sim/scenario/scenario.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 

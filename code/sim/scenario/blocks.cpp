@@ -1,4 +1,4 @@
-#include "scenario/blocks.h"
+#include "sim/scenario/blocks.h"
 
 #include <fmt/format.h>
 
@@ -7,8 +7,8 @@
 #include <span>
 #include <utility>
 
-#include "scenario/scenario_tokens.h"
-#include "text/lines.h"
+#include "analysis/text/lines.h"
+#include "sim/scenario/scenario_tokens.h"
 
 namespace raft {
 namespace {

@@ -1,9 +1,9 @@
-#include "scenario/casting.h"
+#include "sim/scenario/casting.h"
 
 #include <algorithm>
 
-#include "scenario/scenario_tokens.h"
-#include "trace/message_kind.h"
+#include "analysis/trace/message_kind.h"
+#include "sim/scenario/scenario_tokens.h"
 
 namespace raft {
 

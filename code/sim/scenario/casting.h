@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/server_set.h"
+#include "raft/core/server_set.h"
 
 namespace raft {
 

@@ -1,11 +1,11 @@
-#include "scenario/completion.h"
+#include "sim/scenario/completion.h"
 
 #include <algorithm>
 #include <optional>
 
-#include "scenario/casting.h"
-#include "scenario/scenario_words.h"
-#include "trace/message_kind.h"
+#include "analysis/trace/message_kind.h"
+#include "sim/scenario/casting.h"
+#include "sim/scenario/scenario_words.h"
 
 namespace raft {
 namespace {

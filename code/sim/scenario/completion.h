@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/server_set.h"
+#include "raft/core/server_set.h"
 
 namespace raft {
 

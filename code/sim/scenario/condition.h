@@ -8,12 +8,12 @@
 #include <variant>
 #include <vector>
 
-#include "core/log.h"
-#include "core/server_set.h"
-#include "membership/configuration.h"
-#include "node/effects.h"
-#include "simulation/message_filter.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "raft/core/log.h"
+#include "raft/core/server_set.h"
+#include "raft/membership/configuration.h"
+#include "raft/node/effects.h"
+#include "sim/simulation/message_filter.h"
 
 namespace raft {
 

@@ -1,15 +1,15 @@
-#include "scenario/conditions.h"
+#include "sim/scenario/conditions.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <iterator>
 
-#include "linearizability/linearizability.h"
-#include "rendering/words.h"
-#include "scenario/differences.h"
-#include "scenario/scenario_text.h"
-#include "text/counted.h"
+#include "analysis/linearizability/linearizability.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/counted.h"
+#include "sim/scenario/differences.h"
+#include "sim/scenario/scenario_text.h"
 
 namespace raft {
 namespace {

@@ -7,9 +7,9 @@
 #include <optional>
 #include <string>
 
-#include "node/effects.h"
-#include "scenario/scenario.h"
-#include "simulation/stage.h"
+#include "raft/node/effects.h"
+#include "sim/scenario/scenario.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 

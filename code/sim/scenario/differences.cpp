@@ -1,11 +1,11 @@
-#include "scenario/differences.h"
+#include "sim/scenario/differences.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <iterator>
 
-#include "rendering/words.h"
+#include "analysis/rendering/words.h"
 
 namespace raft {
 

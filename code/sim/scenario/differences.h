@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "core/log.h"
-#include "simulation/stage.h"
+#include "raft/core/log.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 

@@ -1,21 +1,21 @@
-#include "scenario/director.h"
+#include "sim/scenario/director.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "linearizability/linearizability.h"
-#include "rendering/words.h"
-#include "scenario/agree.h"
-#include "scenario/conditions.h"
-#include "scenario/file_statements.h"
-#include "scenario/forged.h"
-#include "scenario/messages_on_their_way.h"
-#include "scenario/needs.h"
-#include "scenario/scenario_printer.h"
-#include "scenario/scenario_text.h"
-#include "text/in_quotes.h"
+#include "analysis/linearizability/linearizability.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/in_quotes.h"
+#include "sim/scenario/agree.h"
+#include "sim/scenario/conditions.h"
+#include "sim/scenario/file_statements.h"
+#include "sim/scenario/forged.h"
+#include "sim/scenario/messages_on_their_way.h"
+#include "sim/scenario/needs.h"
+#include "sim/scenario/scenario_printer.h"
+#include "sim/scenario/scenario_text.h"
 
 namespace raft {
 namespace {

@@ -10,11 +10,11 @@
 #include <utility>
 #include <vector>
 
-#include "core/random.h"
-#include "node/effects.h"
-#include "scenario/casting.h"
-#include "scenario/scenario.h"
-#include "simulation/stage.h"
+#include "raft/core/random.h"
+#include "raft/node/effects.h"
+#include "sim/scenario/casting.h"
+#include "sim/scenario/scenario.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 

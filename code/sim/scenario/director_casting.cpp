@@ -5,7 +5,7 @@
 
 #include <utility>
 
-#include "scenario/director.h"
+#include "sim/scenario/director.h"
 
 namespace raft {
 namespace {

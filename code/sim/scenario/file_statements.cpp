@@ -1,11 +1,11 @@
-#include "scenario/file_statements.h"
+#include "sim/scenario/file_statements.h"
 
 #include <fmt/format.h>
 
 #include <cstddef>
 #include <optional>
 
-#include "simulation/file_fault.h"
+#include "sim/simulation/file_fault.h"
 
 namespace raft {
 namespace {

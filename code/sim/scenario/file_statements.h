@@ -4,10 +4,10 @@
 
 #include <string>
 
-#include "scenario/action.h"
-#include "scenario/director.h"
-#include "scenario/scenario_line.h"
-#include "simulation/stage.h"
+#include "sim/scenario/action.h"
+#include "sim/scenario/director.h"
+#include "sim/scenario/scenario_line.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "scenario/forged.h"
+#include "sim/scenario/forged.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -11,11 +11,11 @@
 #include <type_traits>
 #include <utility>
 
-#include "invariants/view.h"
-#include "scenario/scenario_line.h"
-#include "scenario/scenario_printer.h"
-#include "scenario/scenario_text.h"
-#include "scenario/scenario_values.h"
+#include "analysis/invariants/view.h"
+#include "sim/scenario/scenario_line.h"
+#include "sim/scenario/scenario_printer.h"
+#include "sim/scenario/scenario_text.h"
+#include "sim/scenario/scenario_values.h"
 
 namespace raft {
 namespace {

@@ -11,8 +11,8 @@
 #include <utility>
 #include <variant>
 
-#include "node/any_message.h"
-#include "node/message_fields.h"
+#include "raft/node/any_message.h"
+#include "raft/node/message_fields.h"
 
 namespace raft {
 

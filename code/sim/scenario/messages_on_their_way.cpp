@@ -1,12 +1,12 @@
-#include "scenario/messages_on_their_way.h"
+#include "sim/scenario/messages_on_their_way.h"
 
 #include <fmt/format.h>
 
 #include <string>
 #include <string_view>
 
-#include "scenario/conditions.h"
-#include "scenario/scenario_text.h"
+#include "sim/scenario/conditions.h"
+#include "sim/scenario/scenario_text.h"
 
 namespace raft {
 namespace {

@@ -3,9 +3,9 @@
 /// What a scenario does by hand to messages on their way: all that fit, or one of them. If none
 /// fits, the outcome says what there is instead.
 
-#include "scenario/action.h"
-#include "scenario/director.h"
-#include "simulation/stage.h"
+#include "sim/scenario/action.h"
+#include "sim/scenario/director.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "scenario/needs.h"
+#include "sim/scenario/needs.h"
 
 #include <concepts>
 #include <optional>

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "core/server_set.h"
-#include "scenario/action.h"
+#include "raft/core/server_set.h"
+#include "sim/scenario/action.h"
 
 namespace raft {
 

@@ -1,15 +1,15 @@
-#include "scenario/scenario.h"
+#include "sim/scenario/scenario.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 
-#include "core/ensure.h"
-#include "scenario/blocks.h"
-#include "scenario/scenario_line.h"
-#include "scenario/scenario_parser.h"
-#include "text/in_quotes.h"
+#include "analysis/text/in_quotes.h"
+#include "raft/core/ensure.h"
+#include "sim/scenario/blocks.h"
+#include "sim/scenario/scenario_line.h"
+#include "sim/scenario/scenario_parser.h"
 
 namespace raft {
 namespace {

@@ -16,11 +16,11 @@
 #include <string_view>
 #include <vector>
 
-#include "core/server_set.h"
-#include "scenario/action.h"
-#include "scenario/casting.h"
-#include "simulation/stage.h"
-#include "text/diagnostic.h"
+#include "analysis/text/diagnostic.h"
+#include "raft/core/server_set.h"
+#include "sim/scenario/action.h"
+#include "sim/scenario/casting.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 

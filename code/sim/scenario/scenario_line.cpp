@@ -1,4 +1,4 @@
-#include "scenario/scenario_line.h"
+#include "sim/scenario/scenario_line.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "scenario/scenario_words.h"
-#include "text/in_quotes.h"
-#include "text/nearest_word.h"
+#include "analysis/text/in_quotes.h"
+#include "analysis/text/nearest_word.h"
+#include "sim/scenario/scenario_words.h"
 
 namespace raft {
 

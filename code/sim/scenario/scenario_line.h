@@ -11,9 +11,9 @@
 #include <string_view>
 #include <vector>
 
-#include "scenario/scenario.h"
-#include "scenario/scenario_tokens.h"
-#include "trace/server_name.h"
+#include "analysis/trace/server_name.h"
+#include "sim/scenario/scenario.h"
+#include "sim/scenario/scenario_tokens.h"
 
 namespace raft {
 

@@ -9,8 +9,8 @@
 #include <optional>
 #include <string_view>
 
-#include "scenario/scenario.h"
-#include "scenario/scenario_line.h"
+#include "sim/scenario/scenario.h"
+#include "sim/scenario/scenario_line.h"
 
 namespace raft {
 

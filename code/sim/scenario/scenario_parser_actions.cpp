@@ -5,13 +5,13 @@
 
 #include <algorithm>
 
-#include "scenario/forged.h"
-#include "scenario/scenario_parser.h"
-#include "scenario/scenario_values.h"
-#include "scenario/scenario_words.h"
-#include "text/in_quotes.h"
-#include "trace/cases.h"
-#include "trace/message_kind.h"
+#include "analysis/text/in_quotes.h"
+#include "analysis/trace/cases.h"
+#include "analysis/trace/message_kind.h"
+#include "sim/scenario/forged.h"
+#include "sim/scenario/scenario_parser.h"
+#include "sim/scenario/scenario_values.h"
+#include "sim/scenario/scenario_words.h"
 
 namespace raft {
 namespace {

@@ -6,13 +6,13 @@
 #include <algorithm>
 #include <array>
 
-#include "invariants/invariants.h"
-#include "scenario/scenario_parser.h"
-#include "scenario/scenario_text.h"
-#include "scenario/scenario_values.h"
-#include "scenario/scenario_words.h"
-#include "text/in_quotes.h"
-#include "text/nearest_word.h"
+#include "analysis/invariants/invariants.h"
+#include "analysis/text/in_quotes.h"
+#include "analysis/text/nearest_word.h"
+#include "sim/scenario/scenario_parser.h"
+#include "sim/scenario/scenario_text.h"
+#include "sim/scenario/scenario_values.h"
+#include "sim/scenario/scenario_words.h"
 
 namespace raft {
 namespace {

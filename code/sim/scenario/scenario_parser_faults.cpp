@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "scenario/scenario_parser.h"
-#include "scenario/scenario_values.h"
-#include "text/in_quotes.h"
+#include "analysis/text/in_quotes.h"
+#include "sim/scenario/scenario_parser.h"
+#include "sim/scenario/scenario_values.h"
 
 namespace raft {
 namespace {

@@ -4,10 +4,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "scenario/file_statements.h"
-#include "scenario/scenario_parser.h"
-#include "scenario/scenario_values.h"
-#include "simulation/catalogue.h"
+#include "sim/scenario/file_statements.h"
+#include "sim/scenario/scenario_parser.h"
+#include "sim/scenario/scenario_values.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 namespace {

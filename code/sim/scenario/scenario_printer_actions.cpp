@@ -5,11 +5,11 @@
 
 #include <algorithm>
 
-#include "rendering/words.h"
-#include "scenario/file_statements.h"
-#include "scenario/scenario_printer.h"
-#include "scenario/scenario_text.h"
-#include "text/in_quotes.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/in_quotes.h"
+#include "sim/scenario/file_statements.h"
+#include "sim/scenario/scenario_printer.h"
+#include "sim/scenario/scenario_text.h"
 
 namespace raft {
 namespace {

@@ -5,10 +5,10 @@
 
 #include <array>
 
-#include "rendering/words.h"
-#include "scenario/scenario_printer.h"
-#include "scenario/scenario_text.h"
-#include "text/in_quotes.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/in_quotes.h"
+#include "sim/scenario/scenario_printer.h"
+#include "sim/scenario/scenario_text.h"
 
 namespace raft {
 namespace {

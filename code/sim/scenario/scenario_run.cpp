@@ -1,11 +1,11 @@
-#include "scenario/scenario_run.h"
+#include "sim/scenario/scenario_run.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "text/counted.h"
+#include "analysis/text/counted.h"
 
 namespace raft {
 namespace {

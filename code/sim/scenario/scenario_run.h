@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "scenario/scenario.h"
-#include "scenario/session.h"
-#include "simulation/stage.h"
+#include "sim/scenario/scenario.h"
+#include "sim/scenario/session.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 

@@ -1,13 +1,13 @@
-#include "scenario/scenario_text.h"
+#include "sim/scenario/scenario_text.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 
-#include "rendering/words.h"
-#include "scenario/scenario_tokens.h"
-#include "trace/message_kind.h"
+#include "analysis/rendering/words.h"
+#include "analysis/trace/message_kind.h"
+#include "sim/scenario/scenario_tokens.h"
 
 namespace raft {
 

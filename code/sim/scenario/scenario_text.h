@@ -10,11 +10,11 @@
 #include <string>
 #include <string_view>
 
-#include "core/log.h"
-#include "node/effects.h"
-#include "simulation/message_filter.h"
-#include "simulation/stage.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "raft/core/log.h"
+#include "raft/node/effects.h"
+#include "sim/simulation/message_filter.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 

@@ -1,10 +1,10 @@
-#include "scenario/scenario_tokens.h"
+#include "sim/scenario/scenario_tokens.h"
 
 #include <algorithm>
 #include <chrono>
 
-#include "text/typography.h"
-#include "text/utf8.h"
+#include "analysis/text/typography.h"
+#include "analysis/text/utf8.h"
 
 namespace raft {
 namespace {

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/server_set.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "raft/core/server_set.h"
 
 namespace raft {
 

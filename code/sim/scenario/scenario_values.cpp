@@ -1,15 +1,15 @@
-#include "scenario/scenario_values.h"
+#include "sim/scenario/scenario_values.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
-#include "core/command.h"
-#include "scenario/scenario_text.h"
-#include "scenario/scenario_words.h"
-#include "text/in_quotes.h"
-#include "text/nearest_word.h"
+#include "analysis/text/in_quotes.h"
+#include "analysis/text/nearest_word.h"
+#include "raft/core/command.h"
+#include "sim/scenario/scenario_text.h"
+#include "sim/scenario/scenario_words.h"
 
 namespace raft {
 

@@ -12,12 +12,12 @@
 #include <string_view>
 #include <vector>
 
-#include "core/log.h"
-#include "core/server_set.h"
-#include "invariants/invariant.h"
-#include "membership/configuration.h"
-#include "scenario/scenario_line.h"
-#include "simulation/message_filter.h"
+#include "analysis/invariants/invariant.h"
+#include "raft/core/log.h"
+#include "raft/core/server_set.h"
+#include "raft/membership/configuration.h"
+#include "sim/scenario/scenario_line.h"
+#include "sim/simulation/message_filter.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "scenario/scenario_words.h"
+#include "sim/scenario/scenario_words.h"
 
 #include <fmt/format.h>
 
@@ -6,8 +6,8 @@
 #include <array>
 #include <utility>
 
-#include "scenario/forged.h"
-#include "text/lines.h"
+#include "analysis/text/lines.h"
+#include "sim/scenario/forged.h"
 
 namespace raft {
 namespace {

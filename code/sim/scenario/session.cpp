@@ -1,12 +1,12 @@
-#include "scenario/session.h"
+#include "sim/scenario/session.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "core/ensure.h"
-#include "scenario/scenario_printer.h"
+#include "raft/core/ensure.h"
+#include "sim/scenario/scenario_printer.h"
 
 namespace raft {
 namespace {

@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "scenario/director.h"
-#include "scenario/scenario.h"
-#include "simulation/stage.h"
+#include "sim/scenario/director.h"
+#include "sim/scenario/scenario.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 

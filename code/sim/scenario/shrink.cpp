@@ -1,4 +1,4 @@
-#include "scenario/shrink.h"
+#include "sim/scenario/shrink.h"
 
 #include <algorithm>
 #include <utility>

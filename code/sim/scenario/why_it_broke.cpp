@@ -1,12 +1,12 @@
-#include "scenario/why_it_broke.h"
+#include "sim/scenario/why_it_broke.h"
 
 #include <cstdint>
 #include <numeric>
 #include <utility>
 #include <vector>
 
-#include "scenario/scenario_printer.h"
-#include "scenario/shrink.h"
+#include "sim/scenario/scenario_printer.h"
+#include "sim/scenario/shrink.h"
 
 namespace raft {
 namespace {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "invariants/report.h"
-#include "scenario/scenario_run.h"
+#include "analysis/invariants/report.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft {
 

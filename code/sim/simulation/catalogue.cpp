@@ -1,12 +1,12 @@
-#include "simulation/catalogue.h"
+#include "sim/simulation/catalogue.h"
 
 #include <algorithm>
 
-#include "simulation/chapter_nodes.h"
-#include "simulation/library_nodes.h"
-#include "simulation/naive_host.h"
-#include "simulation/replace_node_type.h"
-#include "text/nearest_word.h"
+#include "analysis/text/nearest_word.h"
+#include "sim/simulation/chapter_nodes.h"
+#include "sim/simulation/library_nodes.h"
+#include "sim/simulation/naive_host.h"
+#include "sim/simulation/replace_node_type.h"
 
 namespace raft {
 namespace {

@@ -9,10 +9,10 @@
 #include <string_view>
 #include <vector>
 
-#include "simulation/driver.h"
-#include "simulation/host.h"
-#include "simulation/stepwise_driver.h"
-#include "trace/node_name.h"
+#include "analysis/trace/node_name.h"
+#include "sim/simulation/driver.h"
+#include "sim/simulation/host.h"
+#include "sim/simulation/stepwise_driver.h"
 
 namespace raft {
 

@@ -1,6 +1,6 @@
 // The node types of the chapters, each with every combination of its optional rules disabled.
 
-#include "simulation/chapter_nodes.h"
+#include "sim/simulation/chapter_nodes.h"
 
 #include <algorithm>
 #include <array>
@@ -10,13 +10,13 @@
 #include <type_traits>
 #include <utility>
 
-#include "election/election_node.h"
-#include "replication/replicating_node.h"
-#include "safety/safe_node.h"
-#include "simulation/dynamic_host.h"
-#include "simulation/library_nodes.h"
-#include "simulation/node_variants.h"
-#include "simulation/part_adapter.h"
+#include "raft/election/election_node.h"
+#include "raft/replication/replicating_node.h"
+#include "raft/safety/safe_node.h"
+#include "sim/simulation/dynamic_host.h"
+#include "sim/simulation/library_nodes.h"
+#include "sim/simulation/node_variants.h"
+#include "sim/simulation/part_adapter.h"
 
 namespace raft {
 namespace {

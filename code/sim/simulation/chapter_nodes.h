@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "simulation/catalogue.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 

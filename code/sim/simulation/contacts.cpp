@@ -1,9 +1,9 @@
-#include "simulation/contacts.h"
+#include "sim/simulation/contacts.h"
 
 #include <algorithm>
 #include <bit>
 
-#include "simulation/stage.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 namespace {

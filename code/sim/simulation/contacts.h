@@ -7,8 +7,8 @@
 #include <cstddef>
 #include <vector>
 
-#include "core/server_set.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "raft/core/server_set.h"
 
 namespace raft {
 

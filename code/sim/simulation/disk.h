@@ -10,11 +10,11 @@
 #include <span>
 #include <string>
 
-#include "core/log.h"
-#include "core/random.h"
-#include "core/snapshot.h"
-#include "node/effects.h"
-#include "simulation/disk_model.h"
+#include "raft/core/log.h"
+#include "raft/core/random.h"
+#include "raft/core/snapshot.h"
+#include "raft/node/effects.h"
+#include "sim/simulation/disk_model.h"
 
 namespace raft {
 

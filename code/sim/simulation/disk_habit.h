@@ -2,9 +2,9 @@
 /// @file
 /// What may come between a whole server and its disk. Between the right ones nothing does.
 
-#include "storage/disk.h"
-#include "storage/simulated_disk.h"
-#include "storage/write_ahead_log.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/simulated_disk.h"
+#include "raft/storage/write_ahead_log.h"
 
 namespace raft {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "trace/event.h"
+#include "analysis/trace/event.h"
 
 namespace raft {
 

@@ -16,21 +16,21 @@
 #include <string>
 #include <vector>
 
-#include "background/key_value_image.h"
-#include "clients/read_request.h"
-#include "clients/sessions.h"
-#include "core/random.h"
-#include "invariants/observer.h"
-#include "invariants/state_summary.h"
-#include "invariants/view.h"
-#include "node/any_message.h"
-#include "node/effects.h"
-#include "node/setup.h"
-#include "server/outputs.h"
-#include "simulation/disk_model.h"
-#include "simulation/file_fault.h"
-#include "simulation/host.h"
-#include "simulation/input.h"
+#include "analysis/invariants/observer.h"
+#include "analysis/invariants/state_summary.h"
+#include "analysis/invariants/view.h"
+#include "raft/background/key_value_image.h"
+#include "raft/clients/read_request.h"
+#include "raft/clients/sessions.h"
+#include "raft/core/random.h"
+#include "raft/node/any_message.h"
+#include "raft/node/effects.h"
+#include "raft/node/setup.h"
+#include "raft/server/outputs.h"
+#include "sim/simulation/disk_model.h"
+#include "sim/simulation/file_fault.h"
+#include "sim/simulation/host.h"
+#include "sim/simulation/input.h"
 
 namespace raft {
 

@@ -1,10 +1,10 @@
-#include "simulation/dynamic_host.h"
+#include "sim/simulation/dynamic_host.h"
 
 #include <optional>
 #include <vector>
 
-#include "simulation/dynamic_node.h"
-#include "simulation/part_adapter.h"
+#include "sim/simulation/dynamic_node.h"
+#include "sim/simulation/part_adapter.h"
 
 namespace raft {
 namespace {

@@ -5,8 +5,8 @@
 #include <memory>
 #include <span>
 
-#include "simulation/dynamic_part.h"
-#include "simulation/host.h"
+#include "sim/simulation/dynamic_part.h"
+#include "sim/simulation/host.h"
 
 namespace raft {
 

@@ -1,12 +1,12 @@
-#include "simulation/dynamic_node.h"
+#include "sim/simulation/dynamic_node.h"
 
 #include <bit>
 #include <concepts>
 #include <utility>
 #include <variant>
 
-#include "core/ensure.h"
-#include "node/gate.h"
+#include "raft/core/ensure.h"
+#include "raft/node/gate.h"
 
 namespace raft {
 

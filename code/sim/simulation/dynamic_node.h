@@ -5,7 +5,7 @@
 /// `Node<Parts...>` compiles the whole protocol again for each list of parts, and the simulator
 /// needs hundreds of lists: one for each known bug and each set of disabled rules. With this class
 /// each part is compiled once. It behaves exactly as node/node.h does, and
-/// tests/bugs/dynamic_node_test.cpp compares the two.
+/// tests/sim/bugs/dynamic_node_test.cpp compares the two.
 
 #include <array>
 #include <cstddef>
@@ -15,12 +15,12 @@
 #include <span>
 #include <vector>
 
-#include "availability/check_quorum.h"
-#include "availability/leadership_transfer.h"
-#include "clients/leader_lease.h"
-#include "invariants/observer.h"
-#include "simulation/cloned.h"
-#include "simulation/dynamic_part.h"
+#include "analysis/invariants/observer.h"
+#include "raft/availability/check_quorum.h"
+#include "raft/availability/leadership_transfer.h"
+#include "raft/clients/leader_lease.h"
+#include "sim/simulation/cloned.h"
+#include "sim/simulation/dynamic_part.h"
 
 namespace raft {
 

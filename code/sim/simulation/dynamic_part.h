@@ -8,13 +8,13 @@
 #include <memory>
 #include <type_traits>
 
-#include "clients/reads.h"
-#include "core/digest.h"
-#include "invariants/relabelled_digest.h"
-#include "node/events.h"
-#include "node/part.h"
-#include "node/setup.h"
-#include "simulation/input.h"
+#include "analysis/invariants/relabelled_digest.h"
+#include "raft/clients/reads.h"
+#include "raft/core/digest.h"
+#include "raft/node/events.h"
+#include "raft/node/part.h"
+#include "raft/node/setup.h"
+#include "sim/simulation/input.h"
 
 namespace raft {
 

@@ -9,16 +9,16 @@
 #include <optional>
 #include <utility>
 
-#include "invariants/observer.h"
-#include "invariants/relabelled_digest.h"
-#include "invariants/state_summary.h"
-#include "invariants/view.h"
-#include "node/any_message.h"
-#include "node/effects.h"
-#include "node/node.h"
-#include "node/setup.h"
-#include "server/node_state.h"
-#include "simulation/input.h"
+#include "analysis/invariants/observer.h"
+#include "analysis/invariants/relabelled_digest.h"
+#include "analysis/invariants/state_summary.h"
+#include "analysis/invariants/view.h"
+#include "raft/node/any_message.h"
+#include "raft/node/effects.h"
+#include "raft/node/node.h"
+#include "raft/node/setup.h"
+#include "raft/server/node_state.h"
+#include "sim/simulation/input.h"
 
 namespace raft {
 

@@ -11,15 +11,15 @@
 #include <optional>
 #include <utility>
 
-#include "invariants/observer.h"
-#include "invariants/relabelled_digest.h"
-#include "invariants/state_summary.h"
-#include "invariants/view.h"
-#include "node/any_message.h"
-#include "node/effects.h"
-#include "simulation/cloned.h"
-#include "simulation/host.h"
-#include "simulation/input.h"
+#include "analysis/invariants/observer.h"
+#include "analysis/invariants/relabelled_digest.h"
+#include "analysis/invariants/state_summary.h"
+#include "analysis/invariants/view.h"
+#include "raft/node/any_message.h"
+#include "raft/node/effects.h"
+#include "sim/simulation/cloned.h"
+#include "sim/simulation/host.h"
+#include "sim/simulation/input.h"
 
 namespace raft {
 

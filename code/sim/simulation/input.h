@@ -5,12 +5,12 @@
 #include <concepts>
 #include <variant>
 
-#include "availability/inputs.h"
-#include "clients/read_request.h"
-#include "compaction/snapshot_events.h"
-#include "node/any_message.h"
-#include "node/effects.h"
-#include "node/input.h"
+#include "raft/availability/inputs.h"
+#include "raft/clients/read_request.h"
+#include "raft/compaction/snapshot_events.h"
+#include "raft/node/any_message.h"
+#include "raft/node/effects.h"
+#include "raft/node/input.h"
 
 namespace raft {
 

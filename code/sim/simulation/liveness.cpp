@@ -1,11 +1,11 @@
-#include "simulation/liveness.h"
+#include "sim/simulation/liveness.h"
 
 #include <algorithm>
 #include <string>
 #include <utility>
 
-#include "core/majority.h"
-#include "simulation/stage.h"
+#include "raft/core/majority.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 namespace {

@@ -11,13 +11,13 @@
 #include <cstdint>
 #include <optional>
 
-#include "core/server_set.h"
-#include "core/vocabulary.h"
-#include "invariants/view.h"
-#include "invariants/violation.h"
-#include "simulation/contacts.h"
-#include "simulation/liveness_demand.h"
-#include "trace/event.h"
+#include "analysis/invariants/view.h"
+#include "analysis/invariants/violation.h"
+#include "analysis/trace/event.h"
+#include "raft/core/server_set.h"
+#include "raft/core/vocabulary.h"
+#include "sim/simulation/contacts.h"
+#include "sim/simulation/liveness_demand.h"
 
 namespace raft {
 

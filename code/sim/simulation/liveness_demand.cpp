@@ -1,9 +1,9 @@
-#include "simulation/liveness_demand.h"
+#include "sim/simulation/liveness_demand.h"
 
 #include <array>
 #include <utility>
 
-#include "invariants/promise_texts.h"
+#include "analysis/invariants/promise_texts.h"
 
 namespace raft {
 namespace {

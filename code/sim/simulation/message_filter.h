@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <optional>
 
-#include "core/vocabulary.h"
-#include "node/any_message.h"
-#include "trace/message_kind.h"
+#include "analysis/trace/message_kind.h"
+#include "raft/core/vocabulary.h"
+#include "raft/node/any_message.h"
 
 namespace raft {
 

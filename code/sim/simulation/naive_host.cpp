@@ -1,4 +1,4 @@
-#include "simulation/naive_host.h"
+#include "sim/simulation/naive_host.h"
 
 #include <variant>
 #include <vector>

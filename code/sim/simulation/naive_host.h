@@ -6,8 +6,8 @@
 
 #include <memory>
 
-#include "background/naive_replication.h"
-#include "simulation/host.h"
+#include "sim/background/naive_replication.h"
+#include "sim/simulation/host.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "simulation/network.h"
+#include "sim/simulation/network.h"
 
 #include <algorithm>
 

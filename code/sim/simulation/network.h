@@ -9,13 +9,13 @@
 #include <optional>
 #include <vector>
 
-#include "background/vector_clock.h"
-#include "core/random.h"
-#include "core/server_set.h"
-#include "node/any_message.h"
-#include "simulation/message_filter.h"
-#include "simulation/network_model.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "analysis/trace/vector_clock.h"
+#include "raft/core/random.h"
+#include "raft/core/server_set.h"
+#include "raft/node/any_message.h"
+#include "sim/simulation/message_filter.h"
+#include "sim/simulation/network_model.h"
 
 namespace raft {
 

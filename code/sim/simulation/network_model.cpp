@@ -1,4 +1,4 @@
-#include "simulation/network_model.h"
+#include "sim/simulation/network_model.h"
 
 #include <algorithm>
 

@@ -7,9 +7,9 @@
 #include <optional>
 #include <vector>
 
-#include "node/any_message.h"
-#include "simulation/message_filter.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "raft/node/any_message.h"
+#include "sim/simulation/message_filter.h"
 
 namespace raft {
 

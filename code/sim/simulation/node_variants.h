@@ -8,12 +8,12 @@
 #include <utility>
 #include <vector>
 
-#include "availability/available_node.h"
-#include "node/node.h"
-#include "simulation/catalogue.h"
-#include "simulation/chapter_nodes.h"
-#include "simulation/host.h"
-#include "simulation/whole_servers.h"
+#include "raft/availability/available_node.h"
+#include "raft/node/node.h"
+#include "sim/simulation/catalogue.h"
+#include "sim/simulation/chapter_nodes.h"
+#include "sim/simulation/host.h"
+#include "sim/simulation/whole_servers.h"
 
 namespace raft {
 

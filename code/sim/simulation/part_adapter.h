@@ -8,10 +8,10 @@
 #include <type_traits>
 #include <utility>
 
-#include "availability/available_node.h"
-#include "node/part_checks.h"
-#include "simulation/dynamic_node.h"
-#include "simulation/dynamic_part.h"
+#include "raft/availability/available_node.h"
+#include "raft/node/part_checks.h"
+#include "sim/simulation/dynamic_node.h"
+#include "sim/simulation/dynamic_part.h"
 
 namespace raft {
 namespace dynamic {

@@ -1,6 +1,6 @@
 // The one instantiation of each of the book's parts for DynamicNode.
 
-#include "simulation/part_adapter.h"
+#include "sim/simulation/part_adapter.h"
 
 namespace raft {
 

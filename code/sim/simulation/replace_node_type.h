@@ -2,7 +2,7 @@
 /// @file
 /// Lets a program run other code under the name of one of the catalogue's nodes.
 
-#include "simulation/catalogue.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 

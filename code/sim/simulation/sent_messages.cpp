@@ -1,4 +1,4 @@
-#include "simulation/sent_messages.h"
+#include "sim/simulation/sent_messages.h"
 
 #include <algorithm>
 #include <concepts>
@@ -7,7 +7,7 @@
 #include <tuple>
 #include <variant>
 
-#include "core/ensure.h"
+#include "raft/core/ensure.h"
 
 namespace raft {
 namespace {

@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "node/any_message.h"
-#include "simulation/message_filter.h"
+#include "raft/node/any_message.h"
+#include "sim/simulation/message_filter.h"
 
 namespace raft {
 

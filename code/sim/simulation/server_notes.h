@@ -12,10 +12,10 @@
 #include <utility>
 #include <vector>
 
-#include "invariants/observer.h"
-#include "invariants/state_summary.h"
-#include "node/effects.h"
-#include "simulation/driver.h"
+#include "analysis/invariants/observer.h"
+#include "analysis/invariants/state_summary.h"
+#include "raft/node/effects.h"
+#include "sim/simulation/driver.h"
 
 namespace raft {
 

@@ -7,9 +7,9 @@
 #include <optional>
 #include <string>
 
-#include "background/key_value_store.h"
-#include "clients/session_text.h"
-#include "simulation/host.h"
+#include "raft/background/key_value_store.h"
+#include "raft/clients/session_text.h"
+#include "sim/simulation/host.h"
 
 namespace raft {
 

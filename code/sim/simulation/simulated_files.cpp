@@ -1,13 +1,13 @@
-#include "simulation/simulated_files.h"
+#include "sim/simulation/simulated_files.h"
 
 #include <set>
 #include <variant>
 #include <vector>
 
-#include "storage/batch.h"
-#include "storage/manifest.h"
-#include "storage/segment.h"
-#include "storage/snapshot_file.h"
+#include "raft/storage/batch.h"
+#include "raft/storage/manifest.h"
+#include "raft/storage/segment.h"
+#include "raft/storage/snapshot_file.h"
 
 namespace raft {
 namespace {

@@ -5,9 +5,9 @@
 #include <expected>
 #include <string>
 
-#include "simulation/file_fault.h"
-#include "storage/disk.h"
-#include "storage/simulated_disk.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/simulated_disk.h"
+#include "sim/simulation/file_fault.h"
 
 namespace raft {
 

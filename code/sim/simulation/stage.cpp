@@ -1,9 +1,9 @@
-#include "simulation/stage.h"
+#include "sim/simulation/stage.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "simulation/step_scope.h"
+#include "sim/simulation/step_scope.h"
 
 namespace raft {
 Stage::Stage(const StageSetup& setup)

@@ -21,21 +21,21 @@
 #include <string>
 #include <vector>
 
-#include "background/vector_clock.h"
-#include "clients/client.h"
-#include "clients/history.h"
-#include "core/random.h"
-#include "core/server_set.h"
-#include "invariants/invariants.h"
-#include "invariants/violation.h"
-#include "simulation/catalogue.h"
-#include "simulation/cloned.h"
-#include "simulation/disk_model.h"
-#include "simulation/driver.h"
-#include "simulation/liveness.h"
-#include "simulation/network.h"
-#include "simulation/sent_messages.h"
-#include "trace/event.h"
+#include "analysis/invariants/invariants.h"
+#include "analysis/invariants/violation.h"
+#include "analysis/trace/event.h"
+#include "analysis/trace/vector_clock.h"
+#include "raft/clients/client.h"
+#include "raft/clients/history.h"
+#include "raft/core/random.h"
+#include "raft/core/server_set.h"
+#include "sim/simulation/catalogue.h"
+#include "sim/simulation/cloned.h"
+#include "sim/simulation/disk_model.h"
+#include "sim/simulation/driver.h"
+#include "sim/simulation/liveness.h"
+#include "sim/simulation/network.h"
+#include "sim/simulation/sent_messages.h"
 
 namespace raft {
 

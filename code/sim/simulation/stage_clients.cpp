@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "simulation/stage.h"
-#include "simulation/step_scope.h"
+#include "sim/simulation/stage.h"
+#include "sim/simulation/step_scope.h"
 
 namespace raft {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "simulation/stage.h"
-#include "simulation/step_scope.h"
+#include "sim/simulation/stage.h"
+#include "sim/simulation/step_scope.h"
 
 namespace raft {
 

@@ -1,6 +1,6 @@
 // What happened in a step is written down, and judged.
 
-#include "simulation/stage.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <variant>
 
-#include "simulation/stage.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 namespace {

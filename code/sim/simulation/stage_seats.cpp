@@ -2,9 +2,9 @@
 
 #include <utility>
 
-#include "core/ensure.h"
-#include "core/roster.h"
-#include "simulation/stage.h"
+#include "raft/core/ensure.h"
+#include "raft/core/roster.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 

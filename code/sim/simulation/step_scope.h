@@ -3,7 +3,7 @@
 /// Tells the plain Raft's hosts which run, server and time they are being called for, so that they
 /// can record their steps (plain_host/step_recorder.h).
 
-#include "trace/event.h"
+#include "analysis/trace/event.h"
 
 namespace raft {
 

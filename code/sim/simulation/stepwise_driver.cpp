@@ -1,18 +1,18 @@
-#include "simulation/stepwise_driver.h"
+#include "sim/simulation/stepwise_driver.h"
 
 #include <string>
 #include <utility>
 #include <variant>
 
-#include "core/checksum.h"
-#include "core/ensure.h"
-#include "core/state_machine.h"
-#include "membership/configuration.h"
-#include "server/read_requests.h"
-#include "server/waiting_clients.h"
-#include "simulation/cloned.h"
-#include "simulation/disk.h"
-#include "simulation/serving_host.h"
+#include "raft/core/checksum.h"
+#include "raft/core/ensure.h"
+#include "raft/core/state_machine.h"
+#include "raft/membership/configuration.h"
+#include "raft/server/read_requests.h"
+#include "raft/server/waiting_clients.h"
+#include "sim/simulation/cloned.h"
+#include "sim/simulation/disk.h"
+#include "sim/simulation/serving_host.h"
 
 namespace raft {
 namespace {

@@ -6,7 +6,7 @@
 
 #include <memory>
 
-#include "simulation/driver.h"
+#include "sim/simulation/driver.h"
 
 namespace raft {
 

@@ -15,17 +15,17 @@
 #include <variant>
 #include <vector>
 
-#include "server/server.h"
-#include "simulation/disk_habit.h"
-#include "simulation/driver.h"
-#include "simulation/host.h"
-#include "simulation/hosted_node.h"
-#include "simulation/server_notes.h"
-#include "simulation/simulated_files.h"
-#include "storage/manifest.h"
-#include "storage/recovery.h"
-#include "storage/simulated_disk.h"
-#include "storage/snapshot_recovery.h"
+#include "raft/server/server.h"
+#include "raft/storage/manifest.h"
+#include "raft/storage/recovery.h"
+#include "raft/storage/simulated_disk.h"
+#include "raft/storage/snapshot_recovery.h"
+#include "sim/simulation/disk_habit.h"
+#include "sim/simulation/driver.h"
+#include "sim/simulation/host.h"
+#include "sim/simulation/hosted_node.h"
+#include "sim/simulation/server_notes.h"
+#include "sim/simulation/simulated_files.h"
 
 namespace raft {
 

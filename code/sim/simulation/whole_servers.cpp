@@ -1,6 +1,6 @@
-#include "simulation/whole_servers.h"
+#include "sim/simulation/whole_servers.h"
 
-#include "simulation/whole_server.h"
+#include "sim/simulation/whole_server.h"
 
 namespace raft {
 

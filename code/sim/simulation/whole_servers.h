@@ -3,7 +3,7 @@
 /// The whole servers of the book, with its state machine. They differ in what they can do with a
 /// node; which node that is they do not know.
 
-#include "simulation/driver.h"
+#include "sim/simulation/driver.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "tutor/answer_arithmetic.h"
+#include "sim/tutor/answer_arithmetic.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "tutor/answer_notation.h"
+#include "sim/tutor/answer_notation.h"
 
 #include <algorithm>
 #include <array>
@@ -9,7 +9,7 @@
 #include <set>
 #include <utility>
 
-#include "tutor/words.h"
+#include "sim/tutor/words.h"
 
 namespace raft::tutor {
 namespace {

@@ -1,11 +1,11 @@
-#include "tutor/answer_reasons.h"
+#include "sim/tutor/answer_reasons.h"
 
 #include <algorithm>
 #include <cstddef>
 #include <vector>
 
-#include "tutor/answer_arithmetic.h"
-#include "tutor/words.h"
+#include "sim/tutor/answer_arithmetic.h"
+#include "sim/tutor/words.h"
 
 namespace raft::tutor {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "tutor/answer_notation.h"
+#include "sim/tutor/answer_notation.h"
 
 namespace raft::tutor {
 

@@ -1,12 +1,12 @@
-#include "tutor/answer_sheet.h"
+#include "sim/tutor/answer_sheet.h"
 
 #include <algorithm>
 #include <cctype>
 #include <optional>
 #include <utility>
 
-#include "text/lines.h"
-#include "tutor/words.h"
+#include "analysis/text/lines.h"
+#include "sim/tutor/words.h"
 
 namespace raft::tutor {
 namespace {

@@ -1,13 +1,13 @@
-#include "tutor/event_condition.h"
+#include "sim/tutor/event_condition.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "rendering/words.h"
-#include "text/counted.h"
-#include "trace/json_lines.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/counted.h"
+#include "analysis/trace/json_lines.h"
 
 namespace raft::tutor {
 namespace {

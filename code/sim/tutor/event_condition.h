@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "trace/event.h"
-#include "tutor/task.h"
+#include "analysis/trace/event.h"
+#include "sim/tutor/task.h"
 
 namespace raft::tutor {
 

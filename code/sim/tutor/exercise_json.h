@@ -5,8 +5,8 @@
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 
-#include "tutor/judged_answers.h"
-#include "tutor/verdict.h"
+#include "sim/tutor/judged_answers.h"
+#include "sim/tutor/verdict.h"
 
 namespace raft::tutor {
 

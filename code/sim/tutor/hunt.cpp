@@ -1,10 +1,10 @@
-#include "tutor/hunt.h"
+#include "sim/tutor/hunt.h"
 
 #include <fmt/format.h>
 
 #include <utility>
 
-#include "bugs/bugs.h"
+#include "sim/bugs/bugs.h"
 
 namespace raft::tutor {
 namespace {

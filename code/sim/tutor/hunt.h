@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "tutor/readers_file.h"
-#include "tutor/verdict.h"
+#include "sim/tutor/readers_file.h"
+#include "sim/tutor/verdict.h"
 
 namespace raft::tutor {
 

@@ -1,11 +1,11 @@
-#include "tutor/judge.h"
+#include "sim/tutor/judge.h"
 
 #include <array>
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "tutor/exercise_json.h"
-#include "tutor/predictions.h"
+#include "sim/tutor/exercise_json.h"
+#include "sim/tutor/predictions.h"
 
 namespace raft::tutor {
 

@@ -1,13 +1,13 @@
-#include "tutor/judged_answers.h"
+#include "sim/tutor/judged_answers.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cctype>
 
-#include "tutor/answer_notation.h"
-#include "tutor/answer_reasons.h"
-#include "tutor/words.h"
+#include "sim/tutor/answer_notation.h"
+#include "sim/tutor/answer_reasons.h"
+#include "sim/tutor/words.h"
 
 namespace raft::tutor {
 namespace {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tutor/answer_sheet.h"
+#include "sim/tutor/answer_sheet.h"
 
 namespace raft::tutor {
 

@@ -1,11 +1,11 @@
-#include "tutor/predictions.h"
+#include "sim/tutor/predictions.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "core/ensure.h"
-#include "scenario/scenario_run.h"
+#include "raft/core/ensure.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft::tutor {
 namespace {

@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "tutor/judged_answers.h"
-#include "tutor/verdict.h"
+#include "sim/tutor/judged_answers.h"
+#include "sim/tutor/verdict.h"
 
 namespace raft::tutor {
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "tutor/answer_sheet.h"
-#include "tutor/judge.h"
+#include "sim/tutor/answer_sheet.h"
+#include "sim/tutor/judge.h"
 
 namespace raft::tutor {
 

@@ -1,4 +1,4 @@
-#include "tutor/readers_file.h"
+#include "sim/tutor/readers_file.h"
 
 #include <fmt/format.h>
 
@@ -6,7 +6,7 @@
 #include <utility>
 #include <variant>
 
-#include "scenario/why_it_broke.h"
+#include "sim/scenario/why_it_broke.h"
 
 namespace raft::tutor {
 namespace {

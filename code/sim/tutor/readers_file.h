@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "scenario/scenario_run.h"
-#include "tutor/verdict.h"
+#include "sim/scenario/scenario_run.h"
+#include "sim/tutor/verdict.h"
 
 namespace raft::tutor {
 

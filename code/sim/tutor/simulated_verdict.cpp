@@ -2,9 +2,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tutor/exercise_json.h"
-#include "tutor/predictions.h"
-#include "tutor/task.h"
+#include "sim/tutor/exercise_json.h"
+#include "sim/tutor/predictions.h"
+#include "sim/tutor/task.h"
 
 namespace raft::tutor {
 namespace {

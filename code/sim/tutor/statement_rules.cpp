@@ -1,4 +1,4 @@
-#include "tutor/statement_rules.h"
+#include "sim/tutor/statement_rules.h"
 
 #include <fmt/format.h>
 
@@ -6,8 +6,8 @@
 #include <array>
 #include <utility>
 
-#include "scenario/scenario_tokens.h"
-#include "text/lines.h"
+#include "analysis/text/lines.h"
+#include "sim/scenario/scenario_tokens.h"
 
 namespace raft::tutor {
 namespace {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tutor/task.h"
+#include "sim/tutor/task.h"
 
 namespace raft::tutor {
 

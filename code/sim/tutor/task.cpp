@@ -1,4 +1,4 @@
-#include "tutor/task.h"
+#include "sim/tutor/task.h"
 
 #include <fmt/format.h>
 
@@ -9,13 +9,13 @@
 #include <map>
 #include <optional>
 
-#include "bugs/bugs.h"
-#include "scenario/why_it_broke.h"
-#include "text/lines.h"
-#include "tutor/event_condition.h"
-#include "tutor/hunt.h"
-#include "tutor/statement_rules.h"
-#include "tutor/words.h"
+#include "analysis/text/lines.h"
+#include "sim/bugs/bugs.h"
+#include "sim/scenario/why_it_broke.h"
+#include "sim/tutor/event_condition.h"
+#include "sim/tutor/hunt.h"
+#include "sim/tutor/statement_rules.h"
+#include "sim/tutor/words.h"
 
 namespace raft::tutor {
 namespace {

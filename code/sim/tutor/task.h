@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "tutor/readers_file.h"
-#include "tutor/verdict.h"
+#include "sim/tutor/readers_file.h"
+#include "sim/tutor/verdict.h"
 
 namespace raft::tutor {
 

@@ -1,10 +1,10 @@
-#include "tutor/words.h"
+#include "sim/tutor/words.h"
 
 #include <algorithm>
 #include <array>
 #include <utility>
 
-#include "text/typography.h"
+#include "analysis/text/typography.h"
 
 namespace raft::tutor {
 namespace {

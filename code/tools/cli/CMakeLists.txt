@@ -1,6 +1,6 @@
 # The program `raft`, and the small programs that run some of its commands after a shorter build.
-# code/learn/programs.sh chooses among them, and tests/house/build_layers_test.py checks the layers.
-# code/cmake/layers.cmake lists the sources of each piece.
+# code/tools/learn/programs.sh chooses among them, and tests/tools/cmake/build_layers_test.py checks the layers.
+# code/tools/cmake/layers.cmake lists the sources of each piece.
 
 # An installed program finds its data files relative to itself.
 cmake_path(RELATIVE_PATH CMAKE_INSTALL_FULL_DATADIR BASE_DIRECTORY ${CMAKE_INSTALL_FULL_BINDIR}
@@ -46,8 +46,8 @@ include(reproduction/checkers.cmake)
 
 # The book records its figures with raft-record. Some of them show the library's nodes.
 small_program(raft-record
-  SOURCES record/main.cpp files/scenario_files.cpp ../tutor/answer_sheet.cpp ../tutor/questions.cpp
-    ../tutor/words.cpp
+  SOURCES record/main.cpp files/scenario_files.cpp ../../sim/tutor/answer_sheet.cpp
+    ../../sim/tutor/questions.cpp ../../sim/tutor/words.cpp
   LINKS ${SIMULATOR} raft-whole-servers raft-nodes raft-scenario raft-console raft-server
     raft-player)
 

@@ -2,7 +2,7 @@
 # Prints the last chapter, from 2 to 13, whose code a reader's folder has. If that chapter is
 # unfinished, it explains what is missing and exits with 2.
 #
-#     code/cli/chapter_of.sh FOLDER
+#     code/tools/cli/chapter_of.sh FOLDER
 set -eo pipefail
 export LC_ALL=C
 
@@ -26,7 +26,7 @@ has_name() { # has_name FILE NAME: outside comments
     "$(real_file "$folder/$1")"
 }
 
-# shellcheck source=code/cli/plain_files.sh
+# shellcheck source=code/tools/cli/plain_files.sh
 source "$(dirname "${BASH_SOURCE[0]}")/plain_files.sh"
 folder=${1:?the folder is missing}
 

@@ -1,16 +1,16 @@
 #!/usr/bin/env bash
 # Copies the whole program as it stands at the end of a chapter. It never replaces a file.
 #
-#     code/cli/copy.sh CHAPTER [FOLDER]
+#     code/tools/cli/copy.sh CHAPTER [FOLDER]
 #
 # It must run on macOS's bash 3.2.
 set -eo pipefail -o noclobber
 
 name=${RAFT_PROGRAM_NAME:-$0}
 usage="Usage: $name CHAPTER [FOLDER], with a chapter from 2 to 14."
-root=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-# shellcheck source=code/cli/plain_files.sh
-source "$root/code/cli/plain_files.sh"
+root=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
+# shellcheck source=code/tools/cli/plain_files.sh
+source "$root/code/tools/cli/plain_files.sh"
 
 usage_error() {
   printf '%s\n' "$name: $1" "$usage" >&2

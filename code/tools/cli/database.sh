@@ -4,8 +4,8 @@
 # It must work with bash 3.2 and the BSD tools of macOS.
 set -euo pipefail
 
-# shellcheck source=code/cli/plain_files.sh
-source code/cli/plain_files.sh
+# shellcheck source=code/tools/cli/plain_files.sh
+source code/tools/cli/plain_files.sh
 chapter=$1
 sources=code/plain/${PLAIN_VERSIONS[chapter]}
 default_port=7001 # of S1

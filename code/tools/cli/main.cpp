@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
-#include "cli/commands/command.h"
-#include "cli/commands/command_line.h"
-#include "cli/console/shell_word.h"
-#include "cli/files/installation.h"
-#include "cli/processes/tutor_process.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/commands/command_line.h"
+#include "tools/cli/console/shell_word.h"
+#include "tools/cli/files/installation.h"
+#include "tools/cli/processes/tutor_process.h"
 
 namespace raft {
 namespace {

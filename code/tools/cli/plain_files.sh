@@ -7,7 +7,7 @@ read_plain_versions() {
   local chapter version
   while read -r chapter version; do
     [[ $chapter != [0-9]* ]] || PLAIN_VERSIONS[chapter]=$version
-  done <"$(dirname "${BASH_SOURCE[0]}")/../chapter_versions.txt"
+  done <"$(dirname "${BASH_SOURCE[0]}")/../../chapter_versions.txt"
 }
 read_plain_versions || exit 2
 

@@ -1,6 +1,6 @@
 # Writes build/clangd/compile_commands.json, which .clangd selects. CMake's own database lists only
 # the generated files of a unity build, so clangd would guess each file's flags from its name, and
-# give code/store/ those of code/plain/store/. This one lists every source, and the headers beside it.
+# give code/raftd/store/ those of code/plain/store/. This one lists every source, and the headers beside it.
 
 include(${CMAKE_CURRENT_LIST_DIR}/targets_below.cmake)
 
@@ -33,16 +33,11 @@ function(write_flags target file) # the remaining arguments are its sources
 $<$<BOOL:${includes}>:\"-I$<JOIN:${includes},\"\n\"-I>\">
 $<$<BOOL:${definitions}>:'-D$<JOIN:${definitions},'\n'-D>'>
 \"-I${PROJECT_SOURCE_DIR}/code\" \"-I${PROJECT_SOURCE_DIR}/tests\"
-\"-I${PROJECT_BINARY_DIR}/clangd/include\"
 ")
 endfunction()
 
 function(write_clangd_database)
   set(output ${PROJECT_BINARY_DIR}/clangd)
-  # The examples include "raft/net/...", as users of the installed library do.
-  file(MAKE_DIRECTORY ${output}/include)
-  file(CREATE_LINK ${PROJECT_SOURCE_DIR}/code ${output}/include/raft SYMBOLIC)
-
   targets_below(targets ${PROJECT_SOURCE_DIR})
   # These include the reader's solutions, which may not exist yet.
   list(FILTER targets EXCLUDE REGEX "^(exercise-[0-9]+-[0-9]+|own-raft)(-sanitized)?$")

@@ -1,5 +1,5 @@
 # Warnings are recorded, and the test build.warnings fails on them.
-set(CMAKE_CXX_COMPILER_LAUNCHER sh ${PROJECT_SOURCE_DIR}/tests/warnings/record-warnings.sh)
+set(CMAKE_CXX_COMPILER_LAUNCHER sh ${PROJECT_SOURCE_DIR}/tests/repository/warnings/record-warnings.sh)
 find_program(CCACHE ccache)
 if(CCACHE)
   list(APPEND CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})

@@ -11,7 +11,7 @@ endfunction()
 # file(GLOB), but takes the path of the checkout or of the build directory literally.
 function(raft_glob result)
   cmake_parse_arguments(PARSE_ARGV 1 arg "RECURSE;CONFIGURE_DEPENDS" RELATIVE "")
-  cmake_path(SET checkout NORMALIZE "${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../..")
+  cmake_path(SET checkout NORMALIZE "${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../../..")
   set(arguments "")
   if(arg_CONFIGURE_DEPENDS)
     list(APPEND arguments CONFIGURE_DEPENDS)

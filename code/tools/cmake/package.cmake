@@ -1,8 +1,26 @@
 # `cmake --install build` installs the libraries, so that another project finds them with
 # find_package(raft), and the program (docs/library.md).
-include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
 set(PACKAGE ${CMAKE_INSTALL_LIBDIR}/cmake/raft)
+
+# Each header keeps its path below code/. The library's go in include/raft/. The other wings have
+# names that anyone could use, so they go in include/raft-book/, which only their own targets add to
+# the include path.
+function(install_headers target)
+  get_target_property(wing ${target} SOURCE_DIR)
+  get_target_property(folders ${target} RAFT_FOLDERS)
+  set(root ${CMAKE_INSTALL_INCLUDEDIR})
+  if(NOT wing MATCHES "/raft$")
+    string(APPEND root /${PROJECT_NAME})
+  endif()
+  target_include_directories(${target} INTERFACE $<INSTALL_INTERFACE:${root}>)
+  foreach(folder ${folders})
+    cmake_path(ABSOLUTE_PATH folder BASE_DIRECTORY ${wing} NORMALIZE)
+    raft_glob(headers CONFIGURE_DEPENDS ${folder}/*.h)
+    cmake_path(RELATIVE_PATH folder BASE_DIRECTORY ${PROJECT_SOURCE_DIR}/code)
+    install(FILES ${headers} DESTINATION ${root}/${folder} COMPONENT library)
+  endforeach()
+endfunction()
 
 set(INSTALLED_COMPONENTS "")
 foreach(name core server store net simulation bugs tools)
@@ -10,14 +28,7 @@ foreach(name core server store net simulation bugs tools)
     continue()
   endif()
   list(APPEND INSTALLED_COMPONENTS ${name})
-  get_target_property(folders raft-${name} RAFT_FOLDERS)
-  foreach(folder ${folders})
-    install(CODE "include([==[${CMAKE_CURRENT_LIST_DIR}/stage_headers.cmake]==])
-      raft_stage_headers(${folder} [==[${PROJECT_BINARY_DIR}/package/include/raft]==])"
-      COMPONENT library)
-    install(DIRECTORY ${PROJECT_BINARY_DIR}/package/include/raft/${folder}
-      DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/raft COMPONENT library)
-  endforeach()
+  install_headers(raft-${name})
   install(TARGETS raft-${name} EXPORT raft-${name}
     ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT library)
   install(EXPORT raft-${name} NAMESPACE raft:: DESTINATION ${PACKAGE} COMPONENT library)
@@ -25,7 +36,8 @@ endforeach()
 
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/package/raft-config-version.cmake
   COMPATIBILITY SameMajorVersion)
-configure_file(cmake/raft-config.cmake.in ${PROJECT_BINARY_DIR}/package/raft-config.cmake @ONLY)
+configure_file(${CMAKE_CURRENT_LIST_DIR}/raft-config.cmake.in
+  ${PROJECT_BINARY_DIR}/package/raft-config.cmake @ONLY)
 install(FILES ${PROJECT_BINARY_DIR}/package/raft-config.cmake
   ${PROJECT_BINARY_DIR}/package/raft-config-version.cmake
   DESTINATION ${PACKAGE} COMPONENT library)

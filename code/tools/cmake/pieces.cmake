@@ -16,25 +16,19 @@ function(require_pieces) # require_pieces(FOLDER...)
   list(REMOVE_ITEM unlisted ${RAFT_PIECE_SOURCES})
   list(FILTER unlisted EXCLUDE REGEX "/[.][^/]*$") # an editor's lock file
   foreach(source ${unlisted})
-    message(SEND_ERROR "${source} is in no layer. Add it to a piece in code/cmake/layers.cmake.")
+    message(SEND_ERROR "${source} is in no layer. Add it to a piece in code/tools/cmake/layers.cmake.")
   endforeach()
 endfunction()
 
-# library_piece(LIBRARY NAME) compiles this piece of raft-LIBRARY as raft-NAME, which
-# a small program can link without waiting for the rest (cli/CMakeLists.txt).
-function(library_piece library name)
-  set(sources ${${name}_SOURCES})
-  add_library(raft-${name} OBJECT EXCLUDE_FROM_ALL ${sources})
-  target_include_directories(raft-${name} PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-  position_independent(raft-${name})
-  get_target_property(rest raft-${library} SOURCES)
-  list(REMOVE_ITEM rest ${sources})
-  set_property(TARGET raft-${library} PROPERTY SOURCES ${rest} $<TARGET_OBJECTS:raft-${name}>)
-endfunction()
+set(FORMAT_LIBRARIES fmt::fmt nlohmann_json::nlohmann_json)
 
-function(simulation_piece name level) # simulation_piece(NAME OPTIMIZATION)
-  library_piece(simulation ${name})
-  target_link_libraries(raft-${name} PRIVATE fmt::fmt nlohmann_json::nlohmann_json)
+# piece_library(NAME OPTIMIZATION LIBRARY...) compiles a piece of a library as raft-NAME, which a
+# small program can link without waiting for the rest (cli/CMakeLists.txt).
+function(piece_library name level)
+  add_library(raft-${name} OBJECT EXCLUDE_FROM_ALL ${${name}_SOURCES})
+  target_include_directories(raft-${name} PUBLIC ${PROJECT_SOURCE_DIR}/code)
+  target_link_libraries(raft-${name} PRIVATE ${ARGN})
+  position_independent(raft-${name})
   optimise(${level} raft-${name})
 endfunction()
 

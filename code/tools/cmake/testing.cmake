@@ -15,7 +15,7 @@ elseif(BUILD_TESTING)
   message(STATUS "No tests: GoogleTest is missing (./learn test installs it)")
 endif()
 
-add_custom_target(long-tests) # the test programs that tests/runner takes out of `all`
+add_custom_target(long-tests) # the test programs that tests/repository/runner takes out of `all`
 
 # The default area also proves one exercise in building and one in debugging.
 function(sample_area result name) # sets RESULT to "default" or ""

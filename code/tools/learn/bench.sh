@@ -5,18 +5,18 @@ do_bench() {
   case ${1:-} in
     service)
       prepare_comparison
-      "$PYTHON" -B tests/service/bench.py "${@:2}"
+      "$PYTHON" -B tests/raftd/service/bench.py "${@:2}"
       ;;
     curve)
       prepare_comparison plain-optimized-{availability,performance}
-      "$PYTHON" -B tests/service/curve.py "${@:2}"
+      "$PYTHON" -B tests/raftd/service/curve.py "${@:2}"
       ;;
     large-values)
       require_linux_for_raftd
       require_packages "${BUILD_PACKAGES[@]}" "${RAFTD_PACKAGES[@]}" "${LOAD_GENERATOR_PACKAGES[@]}"
       require_raftd_dependencies
       build_targets "building" build raftd
-      "$PYTHON" -B tests/service/large_values_bench.py build/bin/raftd "${@:2}"
+      "$PYTHON" -B tests/raftd/service/large_values_bench.py build/bin/raftd "${@:2}"
       ;;
     library)
       require_packages "${BUILD_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${LIBRARY_BENCH_PACKAGES[@]}"

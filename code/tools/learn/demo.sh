@@ -115,5 +115,5 @@ do_database() { # do_database [CHAPTER]
   esac
   reject_extra_arguments "database ${1-}" "${@:2}"
   require_compiler
-  exec code/cli/database.sh "${1-10}" 3>&-
+  exec code/tools/cli/database.sh "${1-10}" 3>&-
 }

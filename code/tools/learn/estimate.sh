@@ -19,7 +19,7 @@ estimated_seconds() { # estimated_seconds TARGET...: on the wall clock
       if (!listed && /Building CXX/) add(3)
     }
     END { print int(total / jobs > longest ? total / jobs : longest) }
-  ' code/learn/build_costs.txt -
+  ' code/tools/learn/build_costs.txt -
 }
 
 takes_long_to_build() { # takes_long_to_build TARGET

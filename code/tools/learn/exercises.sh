@@ -30,12 +30,12 @@ do_grade() {
 do_copy() {
   cd "$CALLER_DIR" || exit
   export RAFT_PROGRAM_NAME="$TYPED_NAME copy"
-  exec_program "$BASH" "$CHECKOUT/code/cli/copy.sh" "$@"
+  exec_program "$BASH" "$CHECKOUT/code/tools/cli/copy.sh" "$@"
 }
 
 do_verify() {
   cd "$CALLER_DIR" || exit
   export RAFT_PROGRAM_NAME="$TYPED_NAME verify"
   ! environment_is_active || export CXX=$USER_CXX # the reader may need it to find OpenSSL
-  exec_program "$BASH" "$CHECKOUT/tests/chapters/run" "$@"
+  exec_program "$BASH" "$CHECKOUT/code/tools/verify/run" "$@"
 }

@@ -25,7 +25,7 @@ take_mine_option() { # take_mine_option COMMAND ARGUMENT...: leaves the rest in 
     usage_error "./learn $1 has no --mine. Use it with run, demo, explore, campaign or shell."
   find_mine_folder "$option"
   MINE_CHAPTER=$(cd "$CALLER_DIR" &&
-    RAFT_PROGRAM_NAME=$TYPED_NAME "$BASH" "$CHECKOUT/code/cli/chapter_of.sh" "$MINE_FOLDER_NAME") ||
+    RAFT_PROGRAM_NAME=$TYPED_NAME "$BASH" "$CHECKOUT/code/tools/cli/chapter_of.sh" "$MINE_FOLDER_NAME") ||
     exit
 }
 
@@ -94,12 +94,12 @@ build_mine() { # build_mine PROGRAM: builds PROGRAM-mine
   unlock_checkout
 }
 
-# The tutor puts this comment into a program with a hidden bug. tests/chapters/run looks for it too.
+# The tutor puts this comment into a program with a hidden bug. code/tools/verify/run looks for it too.
 hides_exercise_bug() {
   LC_ALL=C grep -aqs '// The bug of the exercise [0-9a-z/-]* is in ' "$MINE_FOLDER"/*.h
 }
 
-describe_mine_run() { # describe_mine_run ARGUMENT...: sets what code/cli/mine/startup.cpp reads
+describe_mine_run() { # describe_mine_run ARGUMENT...: sets what code/tools/cli/mine/startup.cpp reads
   export RAFT_MINE_OPTION=$MINE_OPTION RAFT_MINE_FOLDER=$MINE_FOLDER_NAME
   export RAFT_MINE_BOOK=$CHECKOUT/code/plain/${PLAIN_VERSIONS[MINE_CHAPTER < 10 ? MINE_CHAPTER : 10]}
   export RAFT_MINE_COMMAND RAFT_MINE_NO_COMPARISON=''
@@ -112,10 +112,10 @@ describe_mine_run() { # describe_mine_run ARGUMENT...: sets what code/cli/mine/s
 }
 
 run_mine() { # run_mine ARGUMENT...: builds a program, runs it in the caller's directory, and exits
-  # shellcheck source=code/cli/plain_files.sh
-  source code/cli/plain_files.sh
-  # shellcheck source=code/learn/mine_sources.sh
-  source code/learn/mine_sources.sh
+  # shellcheck source=code/tools/cli/plain_files.sh
+  source code/tools/cli/plain_files.sh
+  # shellcheck source=code/tools/learn/mine_sources.sh
+  source code/tools/learn/mine_sources.sh
   find_mine_headers
   report_replaced_settings
   report_unrecorded_files

@@ -64,7 +64,7 @@ mine_frames() { # mine_frames SIGNAL: each frame's function and place, innermost
     addr2line -Cfi -e "$MINE_RUN/raft-mine"
 }
 
-# The program saved its replay before we knew the reason. See code/cli/console/crash_replay.cpp.
+# The program saved its replay before we knew the reason. See code/tools/cli/console/crash_replay.cpp.
 add_reason_to_replay() { # add_reason_to_replay REASON ADVICE
   local page unknown='"text":"Your code stopped here.","advice":""'
   page=$(LC_ALL=C sed -n 's/^Replay up to that step: //p' "$MINE_RUN/crash")

@@ -10,7 +10,7 @@ find_mine_headers() {
   done
   MINE_HEADERS=()
   read_lines MINE_HEADERS < <(cd "$MINE_FOLDER" &&
-    LC_ALL=C awk -f "$CHECKOUT/code/learn/mine_headers.awk" "${roots[@]}")
+    LC_ALL=C awk -f "$CHECKOUT/code/tools/learn/mine_headers.awk" "${roots[@]}")
 }
 
 is_outside_mine_folder() { [[ $1 == ../* || $1 == /* ]]; }
@@ -44,7 +44,7 @@ copy_mine_header() { # copy_mine_header FOLDER NAME DIRECTORY MARKS HEADERS
   if [[ $2 == */* ]]; then mkdir -p "$3/${2%/*}"; else file=$(real_file "$file"); fi
   [[ $1 == "$MINE_FOLDER" ]] || name=code/plain/$(basename "${file%/*}")/$name
   is_header_name "$name" || marks=none
-  for script in code/plain_host/rewriter/*.awk; do scripts+=(-f "$script"); done
+  for script in code/sim/plain_host/rewriter/*.awk; do scripts+=(-f "$script"); done
   LC_ALL=C SOURCE=$file NAME=$name MARKS=$marks HEADERS=$5 RULES=$3/rules.txt RULE_NUMBERS='' \
     awk "${scripts[@]}" <"$file" >"$3/$2"
 }
@@ -69,7 +69,7 @@ write_mine_sources() { # write_mine_sources DIRECTORY MARKS: fails if the code c
     version='database_version<plain::Replica, plain::Storage, plain::Reader, plain::encode>'
   fi
   {
-    printf '#include "%s"\n' cli/mine/version.h "${headers[@]}"
+    printf '#include "%s"\n' tools/cli/mine/version.h "${headers[@]}"
     echo "raft::mine::Version raft::mine::readers_version() {"
     echo "  static_assert(check_messages<plain::Server, $MINE_CHAPTER>());"
     echo "  return $version($MINE_CHAPTER, {"

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# ./learn package. code/packaging/ defines the Debian packages and the archives.
+# ./learn package. code/tools/packaging/ defines the Debian packages and the archives.
 
 do_package() { # do_package [NAME...]
   local name file debian=(programs library book) archives=(linux-x86_64 linux-arm64 macos-arm64)
@@ -22,7 +22,7 @@ do_package() { # do_package [NAME...]
     else
       say "Omitting the Debian packages, which need Debian's own tools and libraries."
     fi
-    if ((${#chosen_debian[@]} == 0)) || code/packaging/find_zig.sh --check >/dev/null; then
+    if ((${#chosen_debian[@]} == 0)) || code/tools/packaging/find_zig.sh --check >/dev/null; then
       chosen_archives=("${archives[@]}")
     else
       say "Omitting the archives, which need zig."
@@ -56,7 +56,7 @@ make_debian_package() { # make_debian_package programs|library|book
     book) do_site ;;
   esac
   lock_checkout
-  required_phase "packaging the $1" "package-$1" cpack --config "build/code/packaging/$1.cmake"
+  required_phase "packaging the $1" "package-$1" cpack --config "build/code/tools/packaging/$1.cmake"
   unlock_checkout
 }
 
@@ -68,16 +68,16 @@ make_archives() { # make_archives SYSTEM...
   require_python
   set_up_editor
   lock_checkout
-  zig=$(code/packaging/find_zig.sh --check) || exit "$FAILURE_CODE"
+  zig=$(code/tools/packaging/find_zig.sh --check) || exit "$FAILURE_CODE"
   if [[ -z $zig ]]; then
-    required_phase "installing zig from conda-forge" zig-install code/packaging/find_zig.sh
-    zig=$(code/packaging/find_zig.sh)
+    required_phase "installing zig from conda-forge" zig-install code/tools/packaging/find_zig.sh
+    zig=$(code/tools/packaging/find_zig.sh)
   fi
   build_targets "building the book" book book
   for system; do
     required_phase "building raft for $system" "build-$system" cross_compile "$system" "$zig"
     required_phase "packaging raft for $system" "package-$system" \
-      "$PYTHON" -B code/packaging/archive.py --system "$system" --build "build/archives/$system" \
+      "$PYTHON" -B code/tools/packaging/archive.py --system "$system" --build "build/archives/$system" \
       --book build/book/html --output build/packages
   done
   unlock_checkout
@@ -94,7 +94,7 @@ cross_compile() { # cross_compile SYSTEM ZIG: builds build/archives/SYSTEM/bin/r
   mkdir -p "$directory" && toolchain_id >"$directory/toolchain.txt" || return
   # CMake would add these options, which are meant for this machine.
   env -u CXXFLAGS -u LDFLAGS cmake -S . -B "$directory" -G Ninja -DCMAKE_BUILD_TYPE=Release \
-    --toolchain "$CHECKOUT/code/packaging/zig.cmake" -DZIG="$2" -DZIG_TARGET="$target" \
+    --toolchain "$CHECKOUT/code/tools/packaging/zig.cmake" -DZIG="$2" -DZIG_TARGET="$target" \
     -DBUILD_TESTING=OFF -DRAFT_PLAYGROUND=OFF -DRAFT_SERVICE=OFF -DRAFT_READLINE=OFF &&
     cmake --build "$directory" --target raft-program
 }

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# ./learn test: runs the steps that tests/runner/ plans.
+# ./learn test: runs the steps that tests/repository/runner/ plans.
 
-test_runner() { RAFT_LOGS=$(user_path "$LOG_DIR") "$PYTHON" -B tests/runner/run_tests.py "$@"; }
+test_runner() { RAFT_LOGS=$(user_path "$LOG_DIR") "$PYTHON" -B tests/repository/runner/run_tests.py "$@"; }
 
 test_changed() { # test_changed [COMMIT]
   local report areas

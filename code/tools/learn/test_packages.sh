@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Provides the `needs` of the areas in tests/runner/tiers.toml.
+# Provides the `needs` of the areas in tests/repository/runner/tiers.toml.
 
 packages_for_need() { # packages_for_need NEED: prints entries as in packages.sh
   local entries=()
@@ -23,7 +23,7 @@ packages_for_need() { # packages_for_need NEED: prints entries as in packages.sh
     package) entries=("${PACKAGING_PACKAGES[@]}") ;;
     publish) entries=("${PLAYGROUND_PACKAGES[@]}" "${SITE_PACKAGES[@]}") ;;
     etcd | linters | patroni | kubernetes | prometheus) return 0 ;;
-    *) fail "tests/runner/tiers.toml: add the need '$1' to code/learn/test_packages.sh." ;;
+    *) fail "tests/repository/runner/tiers.toml: add the need '$1' to code/tools/learn/test_packages.sh." ;;
   esac
   printf '%s\n' "${entries[@]}"
 }
@@ -42,7 +42,7 @@ is_debian_need() {
 missing_for_need() { # missing_for_need NEED: prints what keeps its areas from running
   local entries=()
   is_debian_need "$1" || return 0
-  if [[ $1 == linters ]]; then # tests/lint/ installs them itself, with apt-get
+  if [[ $1 == linters ]]; then # tests/repository/lint/ installs them itself, with apt-get
     if uses_environment || ! has apt-get; then echo "Debian's linters"; fi
     return 0
   fi
@@ -72,8 +72,8 @@ set_up_for_tests() { # set_up_for_tests NEED...
   for need; do
     case $need in
       book) set_up_editor ;;
-      browser) set_up_npm tests/browser ;;
-      node-client) set_up_npm tests/service/node_client ;;
+      browser) set_up_npm tests/web/browser ;;
+      node-client) set_up_npm tests/raftd/service/node_client ;;
       package) set_up_host_libraries ;;
       etcd) set_up_etcd ;;
       patroni) set_up_patroni ;;
@@ -90,7 +90,7 @@ set_up_npm() { # set_up_npm DIRECTORY: if this fails, the tests in that director
   fi
 }
 
-# For tests/package/host_test.py. Installing these packages would remove their other versions.
+# For tests/tools/package/host_test.py. Installing these packages would remove their other versions.
 set_up_host_libraries() {
   [[ -d build/tools/other-boost ]] ||
     unpack_with_apt libboost1.81-dev "unpacking Boost 1.81 into build/tools" other-boost \
@@ -103,19 +103,19 @@ set_up_host_libraries() {
 # etcd, Prometheus, Patroni and PostgreSQL are only unpacked, because installing their packages
 # would start system services.
 
-set_up_etcd() { # tests/service/cluster.py finds it, to compare raftd with it
+set_up_etcd() { # tests/raftd/service/cluster.py finds it, to compare raftd with it
   if has etcd || [[ -x build/tools/etcd ]]; then return 0; fi
   unpack_with_apt etcd-server "unpacking etcd-server into build/tools" etcd \
     extract_package etcd-server usr/bin/etcd build/tools/etcd
 }
 
-set_up_prometheus() { # for tests/service/alerts_test.py
+set_up_prometheus() { # for tests/raftd/service/alerts_test.py
   [[ -d build/tools/prometheus ]] ||
     unpack_with_apt prometheus "unpacking Prometheus into build/tools" prometheus \
       extract_package prometheus usr/bin build/tools/prometheus
 }
 
-set_up_patroni() { # for tests/service/patroni_test.py
+set_up_patroni() { # for tests/raftd/service/patroni_test.py
   local libraries=()
   [[ -d build/tools/patroni ]] ||
     unpack_with_apt patroni "unpacking Patroni and PostgreSQL" patroni extract_patroni

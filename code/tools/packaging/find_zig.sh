@@ -2,17 +2,17 @@
 # Prints the absolute path of zig, for zig.cmake: the one that the variable ZIG names, or zig 0.15
 # on PATH. Without either, it installs conda-forge's zig into build/tools/zig (about 600 MB).
 #
-#   code/packaging/find_zig.sh          print the path
-#   code/packaging/find_zig.sh --check  install nothing, and print nothing if zig would be installed
+#   code/tools/packaging/find_zig.sh          print the path
+#   code/tools/packaging/find_zig.sh --check  install nothing, and print nothing if zig would be installed
 #
 # Exit status: 0 done, 1 failed, 77 neither zig nor a program that can install it.
 set -euo pipefail
 
 version=0.15
-CHECKOUT=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+CHECKOUT=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
 installed=$CHECKOUT/build/tools/zig
 # shellcheck source=../learn/conda.sh
-source "$CHECKOUT/code/learn/conda.sh"
+source "$CHECKOUT/code/tools/learn/conda.sh"
 
 found() {
   if [[ $1 == /* ]]; then echo "$1"; else echo "$PWD/$1"; fi

@@ -7,7 +7,7 @@ import subprocess
 from collections.abc import Iterable
 from pathlib import Path
 
-CHECKOUT = Path(__file__).resolve().parents[2]
+CHECKOUT = Path(__file__).resolve().parents[3]
 DEBIAN_DOCS = Path("/usr/share/doc")
 NODE_MODULES = CHECKOUT / "build/tools/editor/node_modules"
 

@@ -1,7 +1,7 @@
 # A CMake toolchain file that cross-compiles `raft` with zig, which brings its own C and C++
 # libraries. The Linux programs are static, and the macOS program needs only the system's library.
 #
-#   cmake -B DIRECTORY -G Ninja --toolchain code/packaging/zig.cmake -DZIG_TARGET=aarch64-macos
+#   cmake -B DIRECTORY -G Ninja --toolchain code/tools/packaging/zig.cmake -DZIG_TARGET=aarch64-macos
 #
 #   ZIG_TARGET  x86_64-linux-musl, aarch64-linux-musl or aarch64-macos
 #   ZIG         the zig program (default: zig on PATH)

@@ -5,10 +5,10 @@
 # print_crash_lines PROGRAM STACK SIGNAL: the reader's innermost lines, and then the section that
 # shows one of their functions. It runs in a subshell, because --mine's scripts set variables.
 print_crash_lines() (
-  # shellcheck source=code/learn/output.sh
-  source "$root/code/learn/output.sh"
-  # shellcheck source=code/learn/mine_reports.sh
-  source "$root/code/learn/mine_reports.sh"
+  # shellcheck source=code/tools/learn/output.sh
+  source "$root/code/tools/learn/output.sh"
+  # shellcheck source=code/tools/learn/mine_reports.sh
+  source "$root/code/tools/learn/mine_reports.sh"
   MINE_RUN=$work/crash MINE_FOLDER=$folder MINE_FOLDER_NAME=$folder
   mkdir "$MINE_RUN" && ln "$1" "$MINE_RUN/raft-mine" && ln "$2" "$MINE_RUN/stack" || exit
   frames=$(mine_frames "$3" 2>/dev/null)

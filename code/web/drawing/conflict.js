@@ -1,6 +1,6 @@
 /**
  * The log entries that a violation is about. The trace has them only in the violation's facts
- * (code/invariants/invariants.cpp): each starts with a server, and may name an entry.
+ * (code/analysis/invariants/invariants.cpp): each starts with a server, and may name an entry.
  */
 
 /** @typedef {{ index: number, servers: Set<string> }} Conflict */

@@ -1,6 +1,6 @@
 /**
  * The elections, votes and commits that a violation is about. The trace has them only in the
- * violation's facts (code/invariants/invariants.cpp).
+ * violation's facts (code/analysis/invariants/invariants.cpp).
  */
 
 /** @typedef {import('./model.js').Model} Model */

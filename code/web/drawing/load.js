@@ -3,7 +3,7 @@
  * do that.
  */
 
-import { h } from '../drawing/html.js';
+import { h } from './html.js';
 
 const loads = new Map();
 

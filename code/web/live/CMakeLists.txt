@@ -10,7 +10,7 @@ if(ESBUILD)
             --charset=utf8 --log-level=warning --outdir=${bundle}
     COMMAND ${CMAKE_COMMAND} -DTEMPLATE=${CMAKE_CURRENT_SOURCE_DIR}/live.html -DBUNDLE=${bundle}/live
             -DNAME=live_page -DOUTPUT=${LIVE_SOURCE}
-            -P ${PROJECT_SOURCE_DIR}/code/player/embed.cmake
+            -P ${PROJECT_SOURCE_DIR}/code/web/player/embed.cmake
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
     DEPENDS ${LIVE_PARTS} ../player/embed.cmake
     COMMENT "Bundling the live page"

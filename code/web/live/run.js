@@ -5,7 +5,7 @@
  *     const run = new Run(names);
  *     run.hear(event);              // from any member, whenever it comes
  *     run.settle(now);              // the messages that have left since the last time
- *     run.model                     // code/drawing/model.js
+ *     run.model                     // code/web/drawing/model.js
  *
  * Heartbeats without news do not stand in the model, or a cluster at rest would fill it.
  */

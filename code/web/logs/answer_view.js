@@ -3,8 +3,8 @@
  * screen reader can go through them.
  */
 
-import { h } from '../../drawing/html.js';
-import { termClass } from '../../drawing/palette.js';
+import { h } from '../drawing/html.js';
+import { termClass } from '../drawing/palette.js';
 
 /** @typedef {import('./checker.js').Answer} Answer */
 /** @typedef {import('./checker.js').Logs} Logs */

@@ -2,7 +2,7 @@
  * The page's end of the worker (worker.js).
  */
 
-import { fromBase64, unpacked } from '../../playground/share.js';
+import { fromBase64, unpacked } from '../playground/share.js';
 
 /** @typedef {{ text?: string, lastTerm?: number, seed?: number }} Request a drawing, or a seed */
 /** @typedef {(number[] | null)[]} Logs the term of each entry; 0 is a hole */

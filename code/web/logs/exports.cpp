@@ -5,9 +5,9 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "log_analysis/parser.h"
-#include "log_analysis/practice.h"
-#include "log_analysis/report.h"
+#include "analysis/log_analysis/parser.h"
+#include "analysis/log_analysis/practice.h"
+#include "analysis/log_analysis/report.h"
 
 #define RAFT_EXPORT(name) extern "C" __attribute__((export_name(#name))) auto name
 

@@ -1,7 +1,7 @@
-# The files of docs/logs.md, in build/log-checker. code/playground/CMakeLists.txt includes this
+# The files of docs/logs.md, in build/log-checker. code/web/playground/CMakeLists.txt includes this
 # where it has found a compiler for WebAssembly. The local book and the site have the same files.
-raft_glob(CHECKER_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/../*.h
-  ${CMAKE_CURRENT_LIST_DIR}/../*.cpp ${CMAKE_CURRENT_LIST_DIR}/*.cpp)
+raft_glob(CHECKER_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/../../analysis/log_analysis/*.h
+  ${CMAKE_CURRENT_LIST_DIR}/../../analysis/log_analysis/*.cpp ${CMAKE_CURRENT_LIST_DIR}/*.cpp)
 add_custom_command(
   OUTPUT ${CMAKE_BINARY_DIR}/wasm/logs.wasm
   COMMAND ${BUILD_MODULE} ${CMAKE_BINARY_DIR}/wasm --target logs

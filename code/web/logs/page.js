@@ -2,8 +2,8 @@
  * The log checker of docs/logs.md. It fills the element that docs/_ext/log_checker.py writes.
  */
 
-import { h } from '../../drawing/html.js';
-import { plainFragmentOf } from '../../playground/share.js';
+import { h } from '../drawing/html.js';
+import { plainFragmentOf } from '../playground/share.js';
 import { fragmentOf, linkToShare, readFragment } from './address.js';
 import { asText, logTable, markedLogs, sections } from './answer_view.js';
 import { Checker } from './checker.js';

@@ -2,7 +2,7 @@
  * The questions about a practice drawing, and the marking of the reader's answers.
  */
 
-import { h } from '../../drawing/html.js';
+import { h } from '../drawing/html.js';
 
 /** @typedef {import('./checker.js').Answer} Answer */
 

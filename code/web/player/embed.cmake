@@ -21,7 +21,7 @@ endforeach()
 string(REGEX REPLACE "([0-9a-f][0-9a-f])" "0x\\1," bytes ${page})
 string(REGEX REPLACE "((0x[0-9a-f][0-9a-f],)(0x[0-9a-f][0-9a-f],)(0x[0-9a-f][0-9a-f],)(0x[0-9a-f][0-9a-f],)(0x[0-9a-f][0-9a-f],)(0x[0-9a-f][0-9a-f],)(0x[0-9a-f][0-9a-f],)(0x[0-9a-f][0-9a-f],))" "\\1\n" bytes ${bytes})
 file(WRITE ${OUTPUT}
-"// Made by code/player/embed.cmake.
+"// Made by code/web/player/embed.cmake.
 #include <cstddef>
 #include <string_view>
 namespace raft {

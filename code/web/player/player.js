@@ -1,10 +1,10 @@
 /**
  * The player: one page that plays a recorded run. The program writes it
- * (code/cli/files/player_page.cpp) with the trace and its sentences inside; nothing else is needed,
+ * (code/tools/cli/files/player_page.cpp) with the trace and its sentences inside; nothing else is needed,
  * and nothing leaves the page.
  *
  * This file puts the pieces together. Where the reader is: playback.js. What is drawn there:
- * code/drawing/. What is chosen: inspector.js.
+ * code/web/drawing/. What is chosen: inspector.js.
  */
 
 import '../drawing/letters.js';

@@ -41,6 +41,13 @@ set(BUILD_MODULE sh -c "exec \"$@\" --parallel \"\${CMAKE_BUILD_PARALLEL_LEVEL:-
 raft_glob(MODULE_SOURCES RECURSE CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/code/*.h
   ${PROJECT_SOURCE_DIR}/code/*.cpp)
 function(wasm_module directory publish) # makes DIRECTORY/raft.wasm
+  # CMake rejects a build directory whose sources have moved.
+  if(EXISTS ${directory}/CMakeCache.txt)
+    load_cache(${directory} READ_WITH_PREFIX module_ CMAKE_HOME_DIRECTORY)
+    if(NOT module_CMAKE_HOME_DIRECTORY STREQUAL "${CMAKE_CURRENT_SOURCE_DIR}/module")
+      file(REMOVE_RECURSE ${directory})
+    endif()
+  endif()
   add_custom_command(
     OUTPUT ${directory}/raft.wasm
     COMMAND ${CONFIGURE_MODULE} -B ${directory} -DRAFT_PUBLISH=${publish}
@@ -52,7 +59,7 @@ function(wasm_module directory publish) # makes DIRECTORY/raft.wasm
 endfunction()
 wasm_module(${CMAKE_BINARY_DIR}/wasm OFF)
 wasm_module(${CMAKE_BINARY_DIR}/wasm-published ON)
-# ./learn builds in that directory while Sphinx runs (code/learn/book.sh).
+# ./learn builds in that directory while Sphinx runs (code/tools/learn/book.sh).
 add_custom_target(configure-wasm
   COMMAND ${CONFIGURE_MODULE} -B ${CMAKE_BINARY_DIR}/wasm -DRAFT_PUBLISH=OFF
   VERBATIM)
@@ -60,8 +67,8 @@ add_custom_target(configure-wasm
 raft_glob(SCRIPTS CONFIGURE_DEPENDS *.js *.css ../drawing/*.js ../drawing/*.css ../player/*.js
   ../step_panel/*)
 raft_glob(SCENARIOS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/diagrams/*/*.raft
-  ${PROJECT_SOURCE_DIR}/tests/bugs/*.raft ${PROJECT_SOURCE_DIR}/exercises/*/*/exercise.toml
-  ${PROJECT_SOURCE_DIR}/tests/golden/trials/*)
+  ${PROJECT_SOURCE_DIR}/tests/sim/bugs/*.raft ${PROJECT_SOURCE_DIR}/exercises/*/*/exercise.toml
+  ${PROJECT_SOURCE_DIR}/tests/sim/golden/trials/*)
 function(playground_page directory publish) # makes DIRECTORY/playground.html and DIRECTORY/embed/
   set(bundle ${directory}/bundle)
   if(publish)
@@ -104,7 +111,7 @@ if(RAFT_PUBLISH)
   add_dependencies(playground playground-published) # one target owns the command
 endif()
 
-include(../log_analysis/page/page.cmake)
+include(../logs/page.cmake)
 
 # The editor of the own-Raft page. The local book and the site have the same one.
 # CodeMirror and Acorn come from Debian's packages, or else from npm.

@@ -64,11 +64,11 @@ def only_line(lines, words, name):
 def pieces_of_bugs(root, regions):
     """The mutant part of every bug, as bug#NAME."""
     pieces = {}
-    for file in sorted((root / "code/bugs").glob("*.h")):
+    for file in sorted((root / "code/sim/bugs").glob("*.h")):
         text = file.read_text(encoding="utf-8")
         for name in re.findall(r"^struct (\w+) : ", text, re.MULTILINE):
             lines, first = regions.piece(text, name)
-            pieces[f"bug#{name}"] = {"part": name, "file": f"code/bugs/{file.name}", "line": first,
+            pieces[f"bug#{name}"] = {"part": name, "file": f"code/sim/bugs/{file.name}", "line": first,
                                      "text": lines}
     return pieces
 
@@ -87,7 +87,7 @@ def member(lines, first, last, opening, name):
 
 def part_of(file):
     """The part whose functions are in a file that defines no type of that name."""
-    return {"background/naive_replication.cpp": "NaiveReplica"}.get(file, "")
+    return {"sim/background/naive_replication.cpp": "NaiveReplica"}.get(file, "")
 
 
 def presets_of(root):
@@ -100,12 +100,12 @@ def presets_of(root):
 def bugs_of(root):
     """The scenario that shows each known bug."""
     return {file.stem: file.read_text(encoding="utf-8")
-            for file in sorted((root / "tests/bugs").glob("*.raft"))}
+            for file in sorted((root / "tests/sim/bugs").glob("*.raft"))}
 
 
 def recorded(root, file):
     """A scenario's diagram and transcript. Its golden files save compiling a native simulator."""
-    golden = root / "tests/golden" / file
+    golden = root / "tests/sim/golden" / file
     svg, transcript = (golden.with_suffix(suffix).read_text(encoding="utf-8")
                        for suffix in (".svg", ".txt"))
     return svg, transcript

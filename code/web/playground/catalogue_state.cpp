@@ -1,11 +1,11 @@
-#include "playground/catalogue_state.h"
+#include "web/playground/catalogue_state.h"
 
 #include <nlohmann/json.hpp>
 
-#include "bugs/bugs.h"
-#include "invariants/invariant.h"
-#include "scenario/scenario_words.h"
-#include "simulation/catalogue.h"
+#include "analysis/invariants/invariant.h"
+#include "sim/bugs/bugs.h"
+#include "sim/scenario/scenario_words.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 namespace {

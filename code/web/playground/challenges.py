@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 HERE = Path(__file__).resolve().parent
-EXERCISES = HERE.parents[1] / "exercises"
+EXERCISES = HERE.parents[2] / "exercises"
 sys.path.insert(0, str(EXERCISES / "tutor"))
 
 from exercise import load  # noqa: E402

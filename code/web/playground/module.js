@@ -6,7 +6,7 @@
  *     const stage = await openModule(compiled);        // one rehearsal; another one, another stage
  *     const lines = stage.open(text);                  // { beats, failures, ... } or { mistakes }
  *
- * What is asked and answered is described in code/playground/stage_state.h, catalogue_state.h and
+ * What is asked and answered is described in code/web/playground/stage_state.h, catalogue_state.h and
  * rehearsal.h.
  */
 
@@ -62,7 +62,7 @@ class Face {
   bugs() {
     return JSON.parse(this.#call('raft_bugs'));
   }
-  /** The verdict on what a reader wrote: { solved, remarks } (code/tutor/judge.h). */
+  /** The verdict on what a reader wrote: { solved, remarks } (code/sim/tutor/judge.h). */
   judged(exercise, mine) {
     return JSON.parse(this.#say(JSON.stringify({ exercise, mine })).#call('raft_judged'));
   }

@@ -58,7 +58,7 @@ async function beside(file, name) {
 // A figure of the book makes its element when the reader wants it, and starts it.
 globalThis.startPlayground = start;
 
-// An exercise is judged when the reader wants it (code/tutor/desk.js): { solved, remarks }.
+// An exercise is judged when the reader wants it (code/web/exercise/desk.js): { solved, remarks }.
 globalThis.judgeExercise = async (exercise, mine) => {
   const { compiled } = await load();
   return (await openModule(compiled)).judged(exercise, mine);

@@ -1,4 +1,4 @@
-#include "playground/rehearsal.h"
+#include "web/playground/rehearsal.h"
 
 #include <fmt/format.h>
 
@@ -6,10 +6,10 @@
 #include <chrono>
 #include <utility>
 
-#include "scenario/blocks.h"
-#include "scenario/scenario_printer.h"
-#include "scenario/scenario_text.h"
-#include "text/lines.h"
+#include "analysis/text/lines.h"
+#include "sim/scenario/blocks.h"
+#include "sim/scenario/scenario_printer.h"
+#include "sim/scenario/scenario_text.h"
 
 namespace raft {
 namespace {

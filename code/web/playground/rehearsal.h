@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenario/scenario_run.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft {
 

@@ -1,5 +1,5 @@
 /**
- * A rehearsal as the page leads it (code/playground/rehearsal.h does the work): the run of a
+ * A rehearsal as the page leads it (code/web/playground/rehearsal.h does the work): the run of a
  * scenario, where in it one is, and what else was tried. Whoever does something at a moment of the
  * past forks the run: the future that was is kept, and one can go back to it.
  *

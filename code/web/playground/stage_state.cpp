@@ -1,14 +1,14 @@
-#include "playground/stage_state.h"
+#include "web/playground/stage_state.h"
 
 #include <array>
 #include <nlohmann/json.hpp>
 
-#include "invariants/report.h"
-#include "rendering/words.h"
-#include "scenario/scenario_text.h"
-#include "simulation/catalogue.h"
-#include "text/readable.h"
-#include "text/utf8.h"
+#include "analysis/invariants/report.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/readable.h"
+#include "analysis/text/utf8.h"
+#include "sim/scenario/scenario_text.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 namespace {

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "playground/catalogue_state.h"
-#include "playground/rehearsal.h"
+#include "web/playground/catalogue_state.h"
+#include "web/playground/rehearsal.h"
 
 namespace raft {
 

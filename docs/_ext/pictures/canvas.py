@@ -1,7 +1,7 @@
 """The surface on which every still picture is drawn.
 
 A picture is 720 units wide and all its text is 20 units high, which is 10 px on a phone. A color is
-a name from code/drawing/drawing.css, such as "ink", "soft", "bad" or "t1". Each element has its
+a name from code/web/drawing/drawing.css, such as "ink", "soft", "bad" or "t1". Each element has its
 color for white paper, and a class by which a dark page replaces it.
 """
 
@@ -23,13 +23,13 @@ BASELINE = 7  # below the middle of a line
 FONT = "system-ui,-apple-system,'Segoe UI',Roboto,'DejaVu Sans',sans-serif"
 DASHED, DOTTED = "8 5", "2 5"
 
-STYLESHEET = Path(__file__).resolve().parents[3] / "code/drawing/drawing.css"
+STYLESHEET = Path(__file__).resolve().parents[3] / "code/web/drawing/drawing.css"
 LIGHT, DARK = (dict(re.findall(r"--(\w+): (#\w+)", scheme))
                for scheme in STYLESHEET.read_text(encoding="utf-8").split("}")[:2])
 
 
 def term_color(term: int) -> str:
-    """The colors repeat after term 12, as in code/drawing/palette.js."""
+    """The colors repeat after term 12, as in code/web/drawing/palette.js."""
     return f"t{(term - 1) % 12 + 1 if term else 0}"
 
 

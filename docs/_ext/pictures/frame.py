@@ -1,7 +1,7 @@
 """One frame of a guided run: a log panel with the step's messages, timers and clients.
 
 frame_rows.py and frame_triangle.py are its two layouts. Each group of shapes says when it appears
-in the animation from the previous frame, for code/figure/guide_motion.js.
+in the animation from the previous frame, for code/web/figure/guide_motion.js.
 """
 
 from collections.abc import Callable, Iterator, Sequence

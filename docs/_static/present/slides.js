@@ -101,7 +101,7 @@
     /** @param {HTMLElement} source */
     constructor(source) {
       super(source, 'run');
-      /** @type {any} The Figure of code/figure/figure.js, once it is loaded. */
+      /** @type {any} The Figure of code/web/figure/figure.js, once it is loaded. */
       this.figure = null;
       /** @type {number[]} Where the steps end, as numbers of events. The first is the start. */
       this.stops = [];
@@ -236,7 +236,7 @@
     }
   }
 
-  /** The steps of a guided run (code/figure/guide.js), up to its next prediction. */
+  /** The steps of a guided run (code/web/figure/guide.js), up to its next prediction. */
   class GuidedSlide extends RunSlide {
     /** @param {HTMLElement} source the run's figure, or a list that follows a prediction */
     constructor(source) {

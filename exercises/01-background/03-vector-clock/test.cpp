@@ -1,4 +1,4 @@
-#include "background/vector_clock.h"
+#include "analysis/trace/vector_clock.h"
 #include "frame.h"
 #include "knows.h"
 

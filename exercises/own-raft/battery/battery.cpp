@@ -7,12 +7,12 @@
 #include <sstream>
 #include <utility>
 
-#include "campaign/campaign.h"
 #include "checked_run.h"
 #include "fuzzer_failure.h"
 #include "message_counts.h"
-#include "scenario/scenario_run.h"
-#include "simulation/serving_host.h"
+#include "sim/campaign/campaign.h"
+#include "sim/scenario/scenario_run.h"
+#include "sim/simulation/serving_host.h"
 
 namespace raft {
 namespace {

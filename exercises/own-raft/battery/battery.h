@@ -13,7 +13,7 @@
 
 #include "failure_cause.h"
 #include "level.h"
-#include "simulation/catalogue.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 

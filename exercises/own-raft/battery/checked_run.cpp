@@ -5,10 +5,10 @@
 #include <charconv>
 #include <utility>
 
-#include "invariants/report.h"
-#include "simulation/liveness_demand.h"
+#include "analysis/invariants/report.h"
+#include "analysis/text/readable.h"
+#include "sim/simulation/liveness_demand.h"
 #include "step_text.h"
-#include "text/readable.h"
 
 namespace raft {
 namespace {

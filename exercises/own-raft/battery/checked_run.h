@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "failure_cause.h"
-#include "scenario/scenario_run.h"
+#include "sim/scenario/scenario_run.h"
 #include "step_checker.h"
 
 namespace raft {

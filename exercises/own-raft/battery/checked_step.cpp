@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/majority.h"
+#include "raft/core/majority.h"
 
 namespace raft::step_checks {
 namespace {

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "cli/console/exit_code.h"
 #include "own_host.h"
 #include "program.h"
 #include "submission.h"
+#include "tools/cli/console/exit_code.h"
 
 namespace raft {
 namespace {

@@ -8,14 +8,14 @@
 #include <utility>
 #include <variant>
 
+#include "analysis/text/lines.h"
 #include "checked_run.h"
-#include "core/ensure.h"
-#include "core/majority.h"
-#include "core/random.h"
 #include "portable_scenario.h"
 #include "protocol_stranger.h"
-#include "scenario/shrink.h"
-#include "text/lines.h"
+#include "raft/core/ensure.h"
+#include "raft/core/majority.h"
+#include "raft/core/random.h"
+#include "sim/scenario/shrink.h"
 
 namespace raft {
 namespace {

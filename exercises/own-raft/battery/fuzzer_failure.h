@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "battery.h"
-#include "campaign/draw.h"
+#include "sim/campaign/draw.h"
 
 namespace raft {
 

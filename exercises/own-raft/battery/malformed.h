@@ -5,8 +5,8 @@
 #include <concepts>
 #include <variant>
 
-#include "node/gate.h"
-#include "node/messages.h"
+#include "raft/node/gate.h"
+#include "raft/node/messages.h"
 
 namespace raft {
 

@@ -8,12 +8,12 @@
 #include <utility>
 #include <variant>
 
-#include "core/digest.h"
-#include "core/ensure.h"
 #include "malformed.h"
-#include "membership/configuration.h"
-#include "node/gate.h"
-#include "simulation/serving_host.h"
+#include "raft/core/digest.h"
+#include "raft/core/ensure.h"
+#include "raft/membership/configuration.h"
+#include "raft/node/gate.h"
+#include "sim/simulation/serving_host.h"
 #include "step_checker.h"
 
 namespace raft {

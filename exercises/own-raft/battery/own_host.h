@@ -6,7 +6,7 @@
 
 #include <memory>
 
-#include "simulation/host.h"
+#include "sim/simulation/host.h"
 #include "stranger.h"
 
 namespace raft {

@@ -6,8 +6,8 @@
 #include <utility>
 #include <variant>
 
-#include "core/majority.h"
-#include "scenario/scenario.h"
+#include "raft/core/majority.h"
+#include "sim/scenario/scenario.h"
 
 namespace raft {
 namespace {

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "core/server_set.h"
+#include "raft/core/server_set.h"
 
 namespace raft {
 

@@ -14,13 +14,13 @@
 
 #include "battery.h"
 #include "checked_run.h"
-#include "cli/console/exit_code.h"
-#include "cli/console/run_table.h"
-#include "cli/files/trace_file.h"
 #include "fuzzer_failure.h"
 #include "report.h"
-#include "scenario/scenario_run.h"
+#include "sim/scenario/scenario_run.h"
 #include "submission.h"
+#include "tools/cli/console/exit_code.h"
+#include "tools/cli/console/run_table.h"
+#include "tools/cli/files/trace_file.h"
 #include "verdict_json.h"
 
 namespace raft {

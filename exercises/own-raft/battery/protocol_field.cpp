@@ -8,8 +8,8 @@
 #include <cstdlib>
 #include <nlohmann/json.hpp>
 
-#include "text/nearest_word.h"
-#include "text/readable.h"
+#include "analysis/text/nearest_word.h"
+#include "analysis/text/readable.h"
 
 namespace raft::protocol {
 namespace {

@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/server_set.h"
 #include "flat_json.h"
+#include "raft/core/server_set.h"
 
 namespace raft::protocol {
 

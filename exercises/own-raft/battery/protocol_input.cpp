@@ -6,8 +6,8 @@
 #include <span>
 #include <variant>
 
-#include "core/random.h"
-#include "membership/configuration.h"
+#include "raft/core/random.h"
+#include "raft/membership/configuration.h"
 
 namespace raft::protocol {
 namespace {

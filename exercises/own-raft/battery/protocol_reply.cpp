@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "membership/configuration.h"
 #include "protocol_state.h"
+#include "raft/membership/configuration.h"
 
 namespace raft::protocol {
 namespace {

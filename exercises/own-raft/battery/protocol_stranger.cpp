@@ -6,8 +6,8 @@
 #include <variant>
 #include <vector>
 
+#include "analysis/text/readable.h"
 #include "protocol_input.h"
-#include "text/readable.h"
 
 namespace raft {
 

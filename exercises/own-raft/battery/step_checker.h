@@ -8,9 +8,9 @@
 #include <optional>
 #include <string>
 
-#include "membership/configuration.h"
 #include "obligations.h"
-#include "simulation/input.h"
+#include "raft/membership/configuration.h"
+#include "sim/simulation/input.h"
 #include "step_history.h"
 #include "stranger.h"
 

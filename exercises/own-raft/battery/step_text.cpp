@@ -2,7 +2,7 @@
 
 #include <variant>
 
-#include "text/counted.h"
+#include "analysis/text/counted.h"
 
 namespace raft {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "simulation/input.h"
+#include "sim/simulation/input.h"
 #include "stranger.h"
 
 namespace raft {

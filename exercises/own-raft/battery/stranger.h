@@ -13,15 +13,15 @@
 #include <variant>
 #include <vector>
 
-#include "background/key_value_store.h"
-#include "clients/session_text.h"
-#include "core/log.h"
-#include "core/server_set.h"
-#include "core/snapshot.h"
-#include "node/effects.h"
-#include "node/input.h"
-#include "node/messages.h"
-#include "node/setup.h"
+#include "raft/background/key_value_store.h"
+#include "raft/clients/session_text.h"
+#include "raft/core/log.h"
+#include "raft/core/server_set.h"
+#include "raft/core/snapshot.h"
+#include "raft/node/effects.h"
+#include "raft/node/input.h"
+#include "raft/node/messages.h"
+#include "raft/node/setup.h"
 
 namespace raft {
 

@@ -19,7 +19,7 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 BANNER = "/*! Contains CodeMirror or Acorn (MIT License): see raft-editor-licenses.txt */\n"
-RANDOM_RUNS = 100  # in level 16, as in pipe/pipe_grader.h
+RANDOM_RUNS = 100  # in level 16, as in code/tools/cli/commands/pipe_grader.h
 
 
 def bundled(entry: Path) -> str:
@@ -48,7 +48,7 @@ def level_in(folder: Path) -> dict[str, object]:
 
 
 def player_template() -> str:
-    player = ROOT / "code/player"
+    player = ROOT / "code/web/player"
     page = (player / "player.html").read_text(encoding="utf-8")
     return (page.replace("{{style}}", bundled(player / "player.css"))
             .replace("{{script}}", bundled(player / "player.js")))

@@ -1,6 +1,6 @@
 /** Elements and names that several panes use. */
 
-import { h } from '../../../code/drawing/html.js';
+import { h } from '../../../code/web/drawing/html.js';
 
 /** @typedef {import('./types.js').Task} Task */
 

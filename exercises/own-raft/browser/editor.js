@@ -1,6 +1,6 @@
 /** The editor on the own-Raft page: connects the task, the code, the grader and the result. */
 
-import { h } from '../../../code/drawing/html.js';
+import { h } from '../../../code/web/drawing/html.js';
 import { button, nameOf } from './controls.js';
 import { GraderClient } from './grader_client.js';
 import { LevelList } from './level_list.js';

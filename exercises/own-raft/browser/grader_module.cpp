@@ -9,15 +9,15 @@
 #include <string_view>
 #include <utility>
 
+#include "analysis/text/lines.h"
 #include "battery.h"
-#include "campaign/draw.h"
 #include "checked_run.h"
-#include "cli/files/player_page.h"
-#include "core/ensure.h"
 #include "own_host.h"
 #include "program_pool.h"
-#include "simulation/serving_host.h"
-#include "text/lines.h"
+#include "raft/core/ensure.h"
+#include "sim/campaign/draw.h"
+#include "sim/simulation/serving_host.h"
+#include "tools/cli/files/player_page.h"
 #include "verdict_json.h"
 
 #define RAFT_IMPORT(name) extern "C" __attribute__((import_module("page"), import_name(#name)))

@@ -1,6 +1,6 @@
 /** The two ways to choose a task: a menu, and a map of the levels with the score. */
 
-import { h } from '../../../code/drawing/html.js';
+import { h } from '../../../code/web/drawing/html.js';
 import { button, nameOf, signs, titleOf } from './controls.js';
 import { outcomeOf } from './progress.js';
 

@@ -1,6 +1,6 @@
 /** The buttons that choose a pane on a narrow screen, where editor.css hides the others. */
 
-import { h } from '../../../code/drawing/html.js';
+import { h } from '../../../code/web/drawing/html.js';
 import { button } from './controls.js';
 
 /** @typedef {'Task' | 'Protocol' | 'Code' | 'Result'} PaneName */

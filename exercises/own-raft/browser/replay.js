@@ -1,6 +1,6 @@
-/** Shows the player (code/player): whole in a dialog, or only its servers in a small preview. */
+/** Shows the player (code/web/player): whole in a dialog, or only its servers in a small preview. */
 
-import { h } from '../../../code/drawing/html.js';
+import { h } from '../../../code/web/drawing/html.js';
 import { button } from './controls.js';
 
 const previewStyle = `.top, .now, .jump, .speed, #caption-back, #caption-on { display: none }

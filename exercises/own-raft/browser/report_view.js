@@ -1,6 +1,6 @@
 /** Shows a report, which the grader wrapped for a terminal, in a pane of any width. */
 
-import { h } from '../../../code/drawing/html.js';
+import { h } from '../../../code/web/drawing/html.js';
 
 // The grader wraps at 78 or 80 columns.
 const wrapColumn = 76;

@@ -1,6 +1,6 @@
 /** The result of the current task: a report for a failure, and a replay for a pass. */
 
-import { h } from '../../../code/drawing/html.js';
+import { h } from '../../../code/web/drawing/html.js';
 import { button, nameOf, scrollBox, signs, titleOf, withCode } from './controls.js';
 import { outcomeOf } from './progress.js';
 import { reportView } from './report_view.js';

@@ -1,9 +1,9 @@
-// Replaces code/campaign/campaign.cpp, because the WebAssembly module has no threads.
+// Replaces code/sim/campaign/campaign.cpp, because the WebAssembly module has no threads.
 
 #include <cstdint>
 #include <utility>
 
-#include "campaign/campaign.h"
+#include "sim/campaign/campaign.h"
 
 namespace raft {
 

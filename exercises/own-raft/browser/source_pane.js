@@ -1,6 +1,6 @@
 /** The reader's file: its editor, saving it as it changes, and Open, Export and Reset. */
 
-import { h } from '../../../code/drawing/html.js';
+import { h } from '../../../code/web/drawing/html.js';
 import { CodeEditor } from './code_editor.js';
 import { button } from './controls.js';
 import * as storage from './source_storage.js';

@@ -1,6 +1,6 @@
 /** The task with its hints, and the protocol's sections for it (docs/_ext/own_raft_tasks.py). */
 
-import { h } from '../../../code/drawing/html.js';
+import { h } from '../../../code/web/drawing/html.js';
 import { button, scrollBox, titleOf, withCode } from './controls.js';
 
 /** @typedef {import('./types.js').Task} Task */

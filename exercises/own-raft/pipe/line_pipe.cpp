@@ -12,9 +12,9 @@
 #include <map>
 #include <utility>
 
+#include "analysis/text/counted.h"
+#include "analysis/text/readable.h"
 #include "protocol_stranger.h"
-#include "text/counted.h"
-#include "text/readable.h"
 
 namespace raft {
 namespace {

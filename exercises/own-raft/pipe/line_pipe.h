@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "child_process.h"
+#include "tools/cli/commands/pipe_grader.h"
 
 namespace raft {
 
@@ -15,13 +16,6 @@ namespace raft {
 struct BadProgram {
   std::string report;
   bool hung = false;
-};
-
-struct PipeSettings {
-  std::string command = {};
-  unsigned reply_seconds = 10;  ///< the first reply may take six times as long
-  unsigned memory_mib = 2048;
-  bool show_stderr = true;
 };
 
 /// One running program. What it writes to stderr is escaped and passed on. Not thread-safe.

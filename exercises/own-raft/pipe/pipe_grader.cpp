@@ -1,4 +1,4 @@
-#include "pipe_grader.h"
+#include "tools/cli/commands/pipe_grader.h"
 
 #include <fmt/format.h>
 
@@ -11,13 +11,13 @@
 #include <string_view>
 #include <utility>
 
-#include "cli/console/exit_code.h"
-#include "cli/files/installation.h"
 #include "fuzzer_failure.h"
 #include "own_host.h"
 #include "program_pool.h"
 #include "report.h"
 #include "submission.h"
+#include "tools/cli/console/exit_code.h"
+#include "tools/cli/files/installation.h"
 
 namespace raft {
 namespace {

@@ -6,7 +6,7 @@
 // This file compiles, but the server does nothing yet. Organize it as you like, and add headers
 // next to it if you want. Keep the class name, the constructor's parameters, step() and state().
 //
-// ---- Numbers (code/core/vocabulary.h)
+// ---- Numbers (code/raft/core/vocabulary.h)
 //
 //   Term         Wraps an integer, .value. Use Term{3}, term.next() and any comparison, so
 //                std::min and std::max work too. There is no + or ++.
@@ -22,7 +22,7 @@
 //                returns a std::uint64_t and includes both ends. Use no other randomness, or a
 //                failure won't be reproducible.
 //
-// ---- The log (code/core/log.h)
+// ---- The log (code/raft/core/log.h)
 //
 //   Command      A client's command: bytes that Raft copies but never interprets.
 //   Entry        {.term, .kind, .command}. The kind is EntryKind::command (the default), no_op or
@@ -43,7 +43,7 @@
 //                it. The span from Log::from only points into the log, so it doesn't convert to
 //                Entries. Call entries_from(), at the end of this file, which makes the copy.
 //
-// ---- Messages (code/node/messages.h)
+// ---- Messages (code/raft/node/messages.h)
 //
 //   Message             {.from, .to, .term, .body}. The body is one of the next four.
 //   RequestVote         {.last_log}: the LogPosition of the candidate's last entry. For the
@@ -56,7 +56,7 @@
 //                       conflict, a LogPosition. Only your own code reads these two, so they may
 //                       hold any numbers, and you can leave them out until level 9.
 //
-// ---- State and output (exercises/own-raft/battery/stranger.h, code/node/effects.h)
+// ---- State and output (exercises/own-raft/battery/stranger.h, code/raft/node/effects.h)
 //
 //   TermAndVote  {.current_term, .voted_for}. voted_for is a std::optional<ServerId>.
 //   Figure2      The state that the simulator inspects: term_and_vote, log, commit_index,
@@ -78,7 +78,7 @@
 //                    output.apply = {.after = state_.last_applied, .up_to = state_.commit_index};
 //                    state_.last_applied = state_.commit_index;
 //
-// ---- Membership, for level 15 (code/membership/configuration.h)
+// ---- Membership, for level 15 (code/raft/membership/configuration.h)
 //
 //   Configuration  {.voters, .outgoing}, two ServerSets. outgoing is the plain Raft's old_voters.
 //                  encode(configuration) returns the Command for a configuration entry, and
@@ -91,12 +91,12 @@
 #include <variant>
 #include <vector>
 
-#include "core/log.h"
-#include "core/majority.h"
-#include "core/random.h"
-#include "core/server_set.h"
-#include "membership/configuration.h"
 #include "own_node.h"
+#include "raft/core/log.h"
+#include "raft/core/majority.h"
+#include "raft/core/random.h"
+#include "raft/core/server_set.h"
+#include "raft/membership/configuration.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
 #pragma once
 // Saved solutions in my/ include this path, as their starters did.
 
-#include "core/log.h"
+#include "raft/core/log.h"

@@ -1,4 +1,4 @@
 #pragma once
 // Saved solutions in my/ include this path, as their starters did.
 
-#include "core/random.h"
+#include "raft/core/random.h"

@@ -1,13 +1,13 @@
-#include "invariants/invariants.h"
+#include "analysis/invariants/invariants.h"
 
 #include <gmock/gmock.h>
 
 #include <array>
 #include <memory>
 
-#include "core/random.h"
-#include "invariants/invariant.h"
-#include "simulation/catalogue.h"
+#include "analysis/invariants/invariant.h"
+#include "raft/core/random.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 namespace {

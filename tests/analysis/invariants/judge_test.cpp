@@ -1,11 +1,11 @@
-#include "invariants/judge.h"
+#include "analysis/invariants/judge.h"
 
 #include <gtest/gtest.h>
 
 #include <chrono>
 #include <utility>
 
-#include "simulation/stage.h"
+#include "sim/simulation/stage.h"
 
 namespace raft::judge_test {
 namespace {

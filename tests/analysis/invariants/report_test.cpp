@@ -1,11 +1,11 @@
-#include "invariants/report.h"
+#include "analysis/invariants/report.h"
 
 #include <gmock/gmock.h>
 
 #include <sstream>
 
-#include "invariants/rules.h"
-#include "simulation/catalogue.h"
+#include "analysis/invariants/rules.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 namespace {

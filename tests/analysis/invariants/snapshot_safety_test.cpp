@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "invariants/invariants.h"
-#include "scenario/running.h"
+#include "analysis/invariants/invariants.h"
+#include "sim/scenario/running.h"
 
 namespace raft::snapshot_safety_test {
 namespace {

@@ -13,8 +13,8 @@
 #include <utility>
 #include <vector>
 
-#include "linearizability/key_operation.h"
-#include "linearizability/txn_operation.h"
+#include "analysis/linearizability/key_operation.h"
+#include "analysis/linearizability/txn_operation.h"
 
 namespace raft {
 

@@ -3,19 +3,19 @@
 //
 // RAFT_RANDOM_HISTORIES sets the number of histories for each test.
 
-#include "linearizability/brute_force.h"
+#include "analysis/linearizability/brute_force.h"
 
 #include <gtest/gtest.h>
 
 #include <cstdlib>
 #include <iostream>
 
-#include "core/random.h"
-#include "linearizability/counter_model.h"
-#include "linearizability/model_search.h"
-#include "linearizability/txn_checker.h"
-#include "linearizability/txn_model.h"
-#include "linearizability/txn_shrink.h"
+#include "analysis/linearizability/counter_model.h"
+#include "analysis/linearizability/model_search.h"
+#include "analysis/linearizability/txn_checker.h"
+#include "analysis/linearizability/txn_model.h"
+#include "analysis/linearizability/txn_shrink.h"
+#include "raft/core/random.h"
 
 namespace raft {
 namespace {

@@ -12,9 +12,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/ensure.h"
-#include "core/random.h"
-#include "linearizability/naive_checker.h"
+#include "analysis/linearizability/naive_checker.h"
+#include "raft/core/ensure.h"
+#include "raft/core/random.h"
 
 namespace raft {
 

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/random.h"
-#include "linearizability/brute_force.h"
+#include "analysis/linearizability/brute_force.h"
+#include "raft/core/random.h"
 
 namespace raft {
 

@@ -1,15 +1,15 @@
 // Counters and transactions with thousands of operations.
 
-#include "linearizability/busy_models.h"
+#include "analysis/linearizability/busy_models.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "linearizability/counter_model.h"
-#include "linearizability/model_explanation.h"
-#include "linearizability/txn_checker.h"
-#include "linearizability/txn_model.h"
-#include "linearizability/txn_shrink.h"
+#include "analysis/linearizability/counter_model.h"
+#include "analysis/linearizability/model_explanation.h"
+#include "analysis/linearizability/txn_checker.h"
+#include "analysis/linearizability/txn_model.h"
+#include "analysis/linearizability/txn_shrink.h"
 
 namespace raft {
 namespace {

@@ -1,10 +1,10 @@
-#include "linearizability/configurations.h"
+#include "analysis/linearizability/configurations.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
-#include "core/random.h"
+#include "raft/core/random.h"
 
 namespace raft {
 namespace {

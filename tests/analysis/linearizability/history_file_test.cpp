@@ -1,6 +1,6 @@
 // History files of every format and model: their verdicts, explanations and errors.
 
-#include "linearizability/history_file.h"
+#include "analysis/linearizability/history_file.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -8,7 +8,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "linearizability/edn.h"
+#include "analysis/linearizability/edn.h"
 
 namespace raft {
 namespace {
@@ -63,7 +63,7 @@ std::string jepsen(std::initializer_list<std::string> events) {
 TEST(HistoryFile, WithPendingCompareAndSetsIsLinearizable) {
   std::stringstream file;
   file << std::ifstream(RAFT_SOURCE_DIR
-                        "/tests/linearizability/linearizable-with-pending-cas.jsonl")
+                        "/tests/analysis/linearizability/linearizable-with-pending-cas.jsonl")
               .rdbuf();
   EXPECT_EQ(parsed(file.str(), HistoryModel::register_).operations.size(), 15u);
   EXPECT_EQ(outcome(file.str(), HistoryModel::register_), "ok");

@@ -1,4 +1,4 @@
-#include "linearizability/history_lines.h"
+#include "analysis/linearizability/history_lines.h"
 
 #include <gtest/gtest.h>
 

@@ -1,10 +1,10 @@
-#include "linearizability/key_value_model.h"
+#include "analysis/linearizability/key_value_model.h"
 
 #include <gtest/gtest.h>
 
 #include <deque>
 
-#include "background/key_value_store.h"
+#include "raft/background/key_value_store.h"
 
 namespace raft {
 namespace {

@@ -1,11 +1,11 @@
 // Histories by name: what may be seen of one server that does one thing at a time, and what not.
 
-#include "linearizability/linearizability.h"
+#include "analysis/linearizability/linearizability.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "linearizability/busy_clients.h"
+#include "analysis/linearizability/busy_clients.h"
 
 namespace raft {
 namespace {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "background/key_value_store.h"
-#include "linearizability/key_operation.h"
+#include "analysis/linearizability/key_operation.h"
+#include "raft/background/key_value_store.h"
 
 namespace raft {
 

@@ -1,12 +1,12 @@
 // The checker and the definition agree: on every small history, and on drawn ones of every verb.
 
-#include "linearizability/naive_checker.h"
+#include "analysis/linearizability/naive_checker.h"
 
 #include <gtest/gtest.h>
 
-#include "core/random.h"
-#include "linearizability/impossible_window.h"
-#include "linearizability/linearizability.h"
+#include "analysis/linearizability/impossible_window.h"
+#include "analysis/linearizability/linearizability.h"
+#include "raft/core/random.h"
 
 namespace raft {
 namespace {

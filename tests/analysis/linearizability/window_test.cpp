@@ -1,8 +1,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "linearizability/client_history.h"
-#include "linearizability/window_timeline.h"
+#include "analysis/linearizability/client_history.h"
+#include "analysis/linearizability/window_timeline.h"
 
 namespace raft {
 namespace {

@@ -1,12 +1,12 @@
-#include "log_analysis/analysis.h"
+#include "analysis/log_analysis/analysis.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "log_analysis/naive.h"
-#include "log_analysis/practice.h"
-#include "log_analysis/replay.h"
-#include "log_analysis/report.h"
+#include "analysis/log_analysis/naive.h"
+#include "analysis/log_analysis/practice.h"
+#include "analysis/log_analysis/replay.h"
+#include "analysis/log_analysis/report.h"
 
 namespace raft::log_analysis {
 namespace {

@@ -4,12 +4,12 @@
 #include <map>
 #include <random>
 
-#include "campaign/draw.h"
-#include "log_analysis/naive.h"
-#include "log_analysis/naive_delays.h"
-#include "log_analysis/practice.h"
-#include "log_analysis/properties.h"
-#include "log_analysis/replay.h"
+#include "analysis/log_analysis/naive.h"
+#include "analysis/log_analysis/naive_delays.h"
+#include "analysis/log_analysis/practice.h"
+#include "analysis/log_analysis/properties.h"
+#include "analysis/log_analysis/replay.h"
+#include "sim/campaign/draw.h"
 
 namespace raft::log_analysis {
 namespace {

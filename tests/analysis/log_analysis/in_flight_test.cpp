@@ -1,12 +1,12 @@
-#include "log_analysis/in_flight.h"
+#include "analysis/log_analysis/in_flight.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "log_analysis/loss_replay.h"
-#include "log_analysis/naive_delays.h"
-#include "log_analysis/practice.h"
-#include "log_analysis/report.h"
+#include "analysis/log_analysis/loss_replay.h"
+#include "analysis/log_analysis/naive_delays.h"
+#include "analysis/log_analysis/practice.h"
+#include "analysis/log_analysis/report.h"
 
 namespace raft::log_analysis {
 namespace {

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "log_analysis/analysis.h"
-#include "plain_host/switchable/before_no_op.h"
+#include "analysis/log_analysis/analysis.h"
+#include "sim/plain_host/switchable/before_no_op.h"
 
 namespace raft::log_analysis {
 

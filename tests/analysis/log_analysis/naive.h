@@ -7,9 +7,9 @@
 #include <set>
 #include <vector>
 
-#include "log_analysis/analysis.h"
-#include "log_analysis/parser.h"
-#include "log_analysis/replay.h"
+#include "analysis/log_analysis/analysis.h"
+#include "analysis/log_analysis/parser.h"
+#include "analysis/log_analysis/replay.h"
 
 namespace raft::log_analysis::naive {
 

@@ -9,8 +9,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "log_analysis/loss_replay.h"
-#include "log_analysis/naive.h"
+#include "analysis/log_analysis/loss_replay.h"
+#include "analysis/log_analysis/naive.h"
 
 namespace raft::log_analysis::naive {
 

@@ -1,11 +1,11 @@
-#include "log_analysis/parser.h"
+#include "analysis/log_analysis/parser.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <random>
 
-#include "log_analysis/report.h"
+#include "analysis/log_analysis/report.h"
 
 namespace raft::log_analysis {
 namespace {

@@ -3,9 +3,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "log_analysis/analysis.h"
-#include "log_analysis/parser.h"
-#include "log_analysis/replay.h"
+#include "analysis/log_analysis/analysis.h"
+#include "analysis/log_analysis/parser.h"
+#include "analysis/log_analysis/replay.h"
 
 namespace raft::log_analysis {
 namespace {

@@ -3,10 +3,10 @@
 
 #include <gtest/gtest.h>
 
-#include "log_analysis/analysis.h"
-#include "log_analysis/loss_replay.h"
-#include "log_analysis/scenario.h"
-#include "scenario/scenario_run.h"
+#include "analysis/log_analysis/analysis.h"
+#include "analysis/log_analysis/loss_replay.h"
+#include "analysis/log_analysis/scenario.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft::log_analysis {
 

@@ -1,4 +1,4 @@
-#include "rendering/annotated.h"
+#include "analysis/rendering/annotated.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "rendering/words.h"
-#include "trace/json_lines.h"
-#include "trace/sample_trace.h"
+#include "analysis/rendering/words.h"
+#include "analysis/trace/json_lines.h"
+#include "analysis/trace/sample_trace.h"
 
 namespace raft {
 namespace {

@@ -1,7 +1,7 @@
 /// @file
 /// How much of a run is told.
 
-#include "rendering/detail.h"
+#include "analysis/rendering/detail.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -9,8 +9,8 @@
 #include <set>
 #include <string>
 
-#include "trace/json_lines.h"
-#include "trace/sample_trace.h"
+#include "analysis/trace/json_lines.h"
+#include "analysis/trace/sample_trace.h"
 
 namespace raft {
 namespace {

@@ -5,11 +5,11 @@
 #include <regex>
 #include <sstream>
 
-#include "rendering/perfetto.h"
-#include "rendering/shiviz.h"
-#include "rendering/svg.h"
-#include "rendering/svg_layout.h"
-#include "trace/sample_trace.h"
+#include "analysis/rendering/perfetto.h"
+#include "analysis/rendering/shiviz.h"
+#include "analysis/rendering/svg.h"
+#include "analysis/rendering/svg_layout.h"
+#include "analysis/trace/sample_trace.h"
 
 namespace raft {
 namespace {
@@ -82,7 +82,7 @@ TEST(svg, the_description_names_every_server_and_no_expectation) {
   EXPECT_THAT(description, Not(HasSubstr("expected")));
 }
 
-// How a run looks, to the last line, is in tests/golden: NAME.svg beside the transcript.
+// How a run looks, to the last line, is in tests/sim/golden: NAME.svg beside the transcript.
 TEST(svg, of_a_log_that_was_cut_one_piece_stands_for_all_that_was_given_up) {
   Look look;
   look.log.reset({Term{1}, LogIndex{5}});

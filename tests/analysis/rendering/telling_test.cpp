@@ -7,12 +7,12 @@
 #include <string>
 #include <vector>
 
-#include "rendering/short_words.h"
-#include "rendering/terminal.h"
-#include "rendering/transcript.h"
-#include "rendering/words.h"
-#include "text/readable.h"
-#include "trace/sample_trace.h"
+#include "analysis/rendering/short_words.h"
+#include "analysis/rendering/terminal.h"
+#include "analysis/rendering/transcript.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/readable.h"
+#include "analysis/trace/sample_trace.h"
 
 namespace raft {
 namespace {
@@ -31,7 +31,7 @@ TEST(words, text_is_wrapped_at_spaces_and_long_words_are_cut) {
   EXPECT_EQ(wrapped("abcdefgh", 3), (std::vector<std::string>{"abc", "def", "gh"}));
 }
 
-// All of them, to the word, are in tests/golden/every_kind.txt.
+// All of them, to the word, are in tests/sim/golden/every_kind.txt.
 TEST(words, every_event_has_a_sentence_of_its_own) {
   const Trace trace = samples::every_kind();
   const trace::Flights flights(trace);

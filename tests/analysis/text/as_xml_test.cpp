@@ -1,4 +1,4 @@
-#include "text/as_xml.h"
+#include "analysis/text/as_xml.h"
 
 #include <gtest/gtest.h>
 

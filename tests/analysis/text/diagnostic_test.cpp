@@ -1,4 +1,4 @@
-#include "text/diagnostic.h"
+#include "analysis/text/diagnostic.h"
 
 #include <gtest/gtest.h>
 

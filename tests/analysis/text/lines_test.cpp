@@ -1,6 +1,6 @@
 // A text and its lines.
 
-#include "text/lines.h"
+#include "analysis/text/lines.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "text/nearest_word.h"
+#include "analysis/text/nearest_word.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "trace/json_lines.h"
+#include "analysis/trace/json_lines.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -6,9 +6,9 @@
 #include <fstream>
 #include <sstream>
 
-#include "core/random.h"
-#include "trace/json_fields.h"
-#include "trace/sample_trace.h"
+#include "analysis/trace/json_fields.h"
+#include "analysis/trace/sample_trace.h"
+#include "raft/core/random.h"
 
 namespace raft {
 namespace {
@@ -61,7 +61,7 @@ TEST(json_lines, a_message_is_one_flat_line) {
 }
 
 TEST(json_lines, the_checked_in_file_has_every_kind_and_is_what_we_write) {
-  std::ifstream in(RAFT_SOURCE_DIR "/tests/trace/every_kind.jsonl");
+  std::ifstream in(RAFT_SOURCE_DIR "/tests/analysis/trace/every_kind.jsonl");
   std::stringstream file;
   file << in.rdbuf();
   EXPECT_EQ(to_json_lines(samples::every_kind()), file.str());

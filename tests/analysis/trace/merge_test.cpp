@@ -1,4 +1,4 @@
-#include "trace/merge.h"
+#include "analysis/trace/merge.h"
 
 #include <gmock/gmock.h>
 
@@ -7,9 +7,9 @@
 #include <variant>
 #include <vector>
 
-#include "rendering/transcript.h"
-#include "rendering/words.h"
-#include "trace/flights.h"
+#include "analysis/rendering/transcript.h"
+#include "analysis/rendering/words.h"
+#include "analysis/trace/flights.h"
 
 namespace raft {
 namespace {

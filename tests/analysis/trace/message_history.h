@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
-#include "core/random.h"
-#include "core/vocabulary.h"
+#include "raft/core/random.h"
+#include "raft/core/vocabulary.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "trace/node_name.h"
+#include "analysis/trace/node_name.h"
 
 #include <gtest/gtest.h>
 

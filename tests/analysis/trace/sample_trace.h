@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "trace/event.h"
+#include "analysis/trace/event.h"
 
 namespace raft::samples {
 

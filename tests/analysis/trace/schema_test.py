@@ -9,9 +9,9 @@ import unittest
 
 import jsonschema
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+ROOT = pathlib.Path(__file__).resolve().parents[3]
 SCHEMA = json.loads((ROOT / "docs" / "trace.schema.json").read_text(encoding="utf-8"))
-SAMPLE = ROOT / "tests" / "trace" / "every_kind.jsonl"
+SAMPLE = ROOT / "tests/analysis/trace/every_kind.jsonl"
 LINES = [json.loads(line) for line in SAMPLE.read_text(encoding="utf-8").splitlines()]
 VALIDATOR = jsonschema.Draft202012Validator(SCHEMA)
 

@@ -1,6 +1,6 @@
 // What a server is called.
 
-#include "trace/server_name.h"
+#include "analysis/trace/server_name.h"
 
 #include <gtest/gtest.h>
 

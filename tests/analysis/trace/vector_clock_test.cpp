@@ -1,13 +1,13 @@
 // A vector clock tells exactly what could have influenced what.
 
-#include "background/vector_clock.h"
+#include "analysis/trace/vector_clock.h"
 
 #include <gtest/gtest.h>
 
 #include <map>
 #include <vector>
 
-#include "background/message_history.h"
+#include "analysis/trace/message_history.h"
 
 namespace raft::vector_clock_test {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "net/replica.h"
+#include "raft/net/replica.h"
 #include "workload.h"
 
 namespace library_bench {

@@ -14,7 +14,7 @@ import zlib
 from pathlib import Path
 from unittest import mock
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "docs/_publish"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "docs/_publish"))
 
 from address import normalized  # noqa: E402
 from assemble_site import assemble  # noqa: E402

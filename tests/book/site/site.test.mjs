@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 
 import { elected, emptyPage, hashOf, missing, openPlayer, patience, press, settled, source }
-  from '../browser/pages.mjs';
+  from '../../web/browser/pages.mjs';
 import { checkSize, limits } from './limits.mjs';
 import { serve } from './static_server.mjs';
 

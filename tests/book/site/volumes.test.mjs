@@ -7,9 +7,9 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
-import { emptyPage, missing } from '../browser/pages.mjs';
+import { emptyPage, missing } from '../../web/browser/pages.mjs';
 
-const build = process.env.RAFT_BUILD ?? fileURLToPath(new URL('../../build', import.meta.url));
+const build = process.env.RAFT_BUILD ?? fileURLToPath(new URL('../../../build', import.meta.url));
 const site = join(build, 'site');
 const skip = existsSync(site) ? false : 'no site: ./learn site builds it';
 const contents = { book: 'docs/epub', companion: 'docs/companion' };

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/log.h"
+#include "raft/core/log.h"
 
 // NOLINTBEGIN: the mistakes are deliberate
 inline int recurse(int n) { return n < 0 ? 0 : 1 + recurse(n + 1); }  // recursion

@@ -8,7 +8,7 @@ import tempfile
 import zipfile
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 sys.path += [str(ROOT / "exercises/grader"), str(ROOT / "exercises/tutor")]
 
 from exercise import all_exercises  # noqa: E402

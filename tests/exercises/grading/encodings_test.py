@@ -10,7 +10,7 @@ from classroom import EXERCISES, ROOT, Classroom, path_of, solutions
 from program import CannotTell
 from source_files import check_cpp, compilable
 
-RAFT = (ROOT / "tests/own_raft_pipe/election.py").read_text(encoding="utf-8")
+RAFT = (ROOT / "tests/exercises/own_raft_pipe/election.py").read_text(encoding="utf-8")
 # The last byte of each of the first three is that of a backslash.
 COMMENTS = {"cp932": "空のクラスタも可能", "cp950": "空的叢集也要成功", "gbk": "記錄錯誤淺",
             "cp1252": "Zoë Müller", "cp1251": "выборы"}

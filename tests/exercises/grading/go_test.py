@@ -16,7 +16,7 @@ from small_house import House  # noqa: E402
 
 STARTER_FILE = ROOT / "exercises/own-raft/starter/raft.go"
 STARTER = STARTER_FILE.read_text(encoding="utf-8")
-HANDLERS = (ROOT / "tests/grading/election.go").read_text(encoding="utf-8")
+HANDLERS = (ROOT / "tests/exercises/grading/election.go").read_text(encoding="utf-8")
 WITHOUT_HANDLERS = re.sub(r"(?s)// ---- Elections.*?(?=// ---- The log)", "", STARTER)
 SOLUTION = WITHOUT_HANDLERS + HANDLERS.partition("package main\n")[2]
 NEVER_OMITS = SOLUTION.replace(",omitempty", "")

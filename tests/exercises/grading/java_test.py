@@ -27,7 +27,7 @@ from small_house import House  # noqa: E402
 
 STARTER = (ROOT / "exercises/own-raft/starter/Raft.java").read_text(encoding="utf-8")
 SCHEMA = json.loads((ROOT / "exercises/own-raft/protocol.schema.json").read_bytes())
-HANDLERS = (ROOT / "tests/grading/Election.java").read_text(encoding="utf-8")
+HANDLERS = (ROOT / "tests/exercises/grading/Election.java").read_text(encoding="utf-8")
 
 
 def with_handlers(handlers, last_replaced="  // ---- The log"):
@@ -240,7 +240,7 @@ class InAClass(unittest.TestCase):
         room = Classroom(self.addCleanup)
         room.add("cpp", {OWN_RAFT: (ROOT / "tests/exercises/election_only.h").read_bytes()
                          + b"using OwnRaft = raft::ElectionOnly;\n"})
-        room.add("python", {"raft.py": (ROOT / "tests/own_raft_pipe/election.py").read_bytes()})
+        room.add("python", {"raft.py": (ROOT / "tests/exercises/own_raft_pipe/election.py").read_bytes()})
         room.add("js", {"raft.js": (ROOT / "tests/exercises/javascript/raft.js").read_bytes()})
         room.add("go", {"raft.go": go_test.SOLUTION})
         room.add("java", inside("my/own-raft", {

@@ -15,7 +15,7 @@ import options
 import reports
 
 STARTERS = ROOT / "exercises/own-raft/starter"
-ELECTION = (ROOT / "tests/own_raft_pipe/election.py").read_bytes()
+ELECTION = (ROOT / "tests/exercises/own_raft_pipe/election.py").read_bytes()
 CODE = b"reply.wakeAt = 1"
 CPP_STARTER = {OWN_RAFT: (STARTERS / "own_raft.h").read_bytes()}
 RUST = {"Cargo.toml": b"[package]", "src/main.rs": b"fn main() {}"}

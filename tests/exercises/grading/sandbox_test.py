@@ -280,7 +280,7 @@ class Cpp(InClassroom):
             static const int opened = std::puts(
                 std::fopen("{exam}", "r") || std::fopen("../my/new", "w") ? "opened" : "confined");
             """
-        answer = '#include "../../../code/core/random.h"\n' + EXERCISES["1.1"].solved_text()
+        answer = '#include "../../../code/raft/core/random.h"\n' + EXERCISES["1.1"].solved_text()
         raft = (ROOT / "tests/exercises/election_only.h").read_text(encoding="utf-8")
         raft += "using OwnRaft = raft::ElectionOnly;\n"
         self.room.add("ada", {path_of("1.1"): checks + answer,

@@ -12,7 +12,7 @@ from mutants import CALLS, Finder, Mutant, name_of, span_of, trees, unwrapped
 from schemata import with_all
 
 HERE = Path(__file__).resolve().parent
-ROOT = HERE.parents[1]
+ROOT = HERE.parents[2]
 REFERENCE = "tests/exercises/one_class.h"
 
 Node = dict[str, Any]

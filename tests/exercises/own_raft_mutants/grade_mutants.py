@@ -21,7 +21,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-ROOT = HERE.parents[1]
+ROOT = HERE.parents[2]
 LEVELS = ROOT / "exercises/own-raft/levels"
 
 
@@ -133,7 +133,7 @@ def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--program", type=Path,
-                        default=ROOT / "build/tests/own_raft_mutants/own-raft-mutants",
+                        default=ROOT / "build/tests/exercises/own_raft_mutants/own-raft-mutants",
                         help="the built target own-raft-mutants (default: the one in build/)")
     parser.add_argument("--only", metavar="TEXT", default="",
                         help="grade only the mutants whose name contains this text")

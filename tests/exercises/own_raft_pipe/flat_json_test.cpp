@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "core/random.h"
+#include "raft/core/random.h"
 
 namespace raft::protocol {
 

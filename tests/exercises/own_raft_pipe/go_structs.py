@@ -9,7 +9,7 @@ import json
 import sys
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "exercises/python"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "python"))
 raft = importlib.import_module("raft")
 
 # A struct is a dict of zero values, and a slice of structs is a list of one.

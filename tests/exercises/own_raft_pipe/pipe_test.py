@@ -18,7 +18,7 @@ from pathlib import Path
 import jsonschema
 
 HERE = Path(__file__).resolve().parent
-PAGES = HERE.parents[1] / "exercises/own-raft"
+PAGES = HERE.parents[2] / "exercises/own-raft"
 RAFT = os.environ["RAFT_PROGRAM"]
 PYTHON = shlex.join([sys.executable, "-B", "-S"])
 ELECTION = f"{PYTHON} {shlex.quote(str(HERE / 'election.py'))}"
@@ -146,7 +146,7 @@ class GoodPrograms(PipeTest):
 
 class Replays(PipeTest):
     def solution_with(self, right, wrong):
-        source = (HERE.parent / "exercises/python/raft.py").read_text(encoding="utf-8")
+        source = (HERE.parent / "python/raft.py").read_text(encoding="utf-8")
         self.assertEqual(source.count(right), 1)
         (self.folder / "raft.py").write_text(source.replace(right, wrong), encoding="utf-8")
         return f"{PYTHON} raft.py"

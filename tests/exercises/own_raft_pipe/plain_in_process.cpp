@@ -6,10 +6,10 @@
 #include <utility>
 #include <variant>
 
-#include "core/ensure.h"
 #include "own_host.h"
-#include "plain_host/steps.h"
-#include "simulation/cloned.h"
+#include "raft/core/ensure.h"
+#include "sim/plain_host/steps.h"
+#include "sim/simulation/cloned.h"
 #include "submission.h"
 #include "timer_elections.h"
 

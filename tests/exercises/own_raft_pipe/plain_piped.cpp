@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "plain_host/switchable/membership.h"
+#include "sim/plain_host/switchable/membership.h"
 #include "timer_elections.h"
 
 namespace {

@@ -13,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 RAFT, PIPED, IN_PROCESS = sys.argv[1:4]
-SOURCE = Path(__file__).resolve().parents[2] / "code/plain/membership/raft.h"
+SOURCE = Path(__file__).resolve().parents[3] / "code/plain/membership/raft.h"
 RULES = sorted(set(re.findall(r"// rule: ([a-z-]+)", SOURCE.read_text(encoding="utf-8"))))
 LEVELS = range(1, 17)
 

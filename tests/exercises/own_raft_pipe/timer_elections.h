@@ -1,7 +1,7 @@
 #pragma once
 /// @file
 /// The plain Raft's rule against disruptive servers applies only to elections that a timer started
-/// (code/plain_host/steps.h). A reader's messages have no field for that, so it is kept here.
+/// (code/sim/plain_host/steps.h). A reader's messages have no field for that, so it is kept here.
 
 #include <cstdint>
 #include <map>

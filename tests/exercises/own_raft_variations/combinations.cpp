@@ -7,7 +7,7 @@
 #include <ranges>
 #include <utility>
 
-#include "core/random.h"
+#include "raft/core/random.h"
 #include "variations.h"
 
 namespace raft::variations {

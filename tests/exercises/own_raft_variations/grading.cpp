@@ -6,9 +6,9 @@
 #include <optional>
 #include <utility>
 
-#include "campaign/draw.h"
-#include "core/digest.h"
 #include "own_host.h"
+#include "raft/core/digest.h"
+#include "sim/campaign/draw.h"
 #include "step_checker.h"
 #include "switchable/server.h"
 

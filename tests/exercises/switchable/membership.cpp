@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "core/majority.h"
+#include "raft/core/majority.h"
 #include "server.h"
 
 namespace raft {

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "../switchable_raft.h"
-#include "core/random.h"
-#include "membership/configuration.h"
+#include "raft/core/random.h"
+#include "raft/membership/configuration.h"
 
 namespace raft {
 

@@ -1,13 +1,13 @@
 /// @file
 /// A leader that no majority answers leaves office: dissertation section 6.2, last paragraph.
 
-#include "availability/check_quorum.h"
+#include "raft/availability/check_quorum.h"
 
 #include <gtest/gtest.h>
 
-#include "compaction/compacting_node.h"
-#include "node/hand_cluster.h"
-#include "safety/safe_node.h"
+#include "raft/compaction/compacting_node.h"
+#include "raft/node/hand_cluster.h"
+#include "raft/safety/safe_node.h"
 
 namespace raft {
 namespace {

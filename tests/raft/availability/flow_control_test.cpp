@@ -1,7 +1,7 @@
 /// @file
 /// What a leader lets be under way to a follower: dissertation section 10.2.2.
 
-#include "availability/flow_control.h"
+#include "raft/availability/flow_control.h"
 
 #include <gtest/gtest.h>
 
@@ -9,9 +9,9 @@
 #include <variant>
 #include <vector>
 
-#include "compaction/compacting_node.h"
-#include "node/hand_cluster.h"
-#include "safety/safe_node.h"
+#include "raft/compaction/compacting_node.h"
+#include "raft/node/hand_cluster.h"
+#include "raft/safety/safe_node.h"
 
 namespace raft {
 namespace {

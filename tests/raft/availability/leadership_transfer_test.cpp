@@ -1,12 +1,12 @@
 /// @file
 /// A leader hands its office over: dissertation section 3.10.
 
-#include "availability/leadership_transfer.h"
+#include "raft/availability/leadership_transfer.h"
 
 #include <gtest/gtest.h>
 
-#include "clients/reading_node.h"
-#include "node/hand_cluster.h"
+#include "raft/clients/reading_node.h"
+#include "raft/node/hand_cluster.h"
 
 namespace raft {
 namespace {

@@ -2,13 +2,13 @@
 /// A leader writes while the others do, and counts itself when its disk is done: dissertation
 /// section 10.2.1.
 
-#include "availability/parallel_write.h"
+#include "raft/availability/parallel_write.h"
 
 #include <gtest/gtest.h>
 
-#include "compaction/compacting_node.h"
-#include "node/hand_cluster.h"
-#include "safety/safe_node.h"
+#include "raft/compaction/compacting_node.h"
+#include "raft/node/hand_cluster.h"
+#include "raft/safety/safe_node.h"
 
 namespace raft {
 namespace {

@@ -1,13 +1,13 @@
 /// @file
 /// No election without a majority that would vote for the candidate: dissertation section 9.6.
 
-#include "availability/pre_vote.h"
+#include "raft/availability/pre_vote.h"
 
 #include <gtest/gtest.h>
 
-#include "availability/stickiness.h"
-#include "clients/reading_node.h"
-#include "node/hand_cluster.h"
+#include "raft/availability/stickiness.h"
+#include "raft/clients/reading_node.h"
+#include "raft/node/hand_cluster.h"
 
 namespace raft {
 namespace {

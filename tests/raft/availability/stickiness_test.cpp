@@ -2,13 +2,13 @@
 /// Whoever hears its leader elects no other: paper section 6, last paragraph; dissertation section
 /// 4.2.3.
 
-#include "availability/stickiness.h"
+#include "raft/availability/stickiness.h"
 
 #include <gtest/gtest.h>
 
-#include "compaction/compacting_node.h"
-#include "election/election_node.h"
-#include "node/hand_cluster.h"
+#include "raft/compaction/compacting_node.h"
+#include "raft/election/election_node.h"
+#include "raft/node/hand_cluster.h"
 
 namespace raft {
 namespace {

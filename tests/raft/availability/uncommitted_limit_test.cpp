@@ -1,13 +1,13 @@
 /// @file
 /// A leader that cannot commit takes only so many commands.
 
-#include "availability/uncommitted_limit.h"
+#include "raft/availability/uncommitted_limit.h"
 
 #include <gtest/gtest.h>
 
-#include "compaction/compacting_node.h"
-#include "node/hand_cluster.h"
-#include "safety/safe_node.h"
+#include "raft/compaction/compacting_node.h"
+#include "raft/node/hand_cluster.h"
+#include "raft/safety/safe_node.h"
 
 namespace raft {
 namespace {

@@ -1,7 +1,7 @@
 /// @file
 /// What is on its way to one follower.
 
-#include "availability/window.h"
+#include "raft/availability/window.h"
 
 #include <gtest/gtest.h>
 

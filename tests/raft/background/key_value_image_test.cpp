@@ -1,7 +1,7 @@
 /// @file
 /// A table as bytes, and a table of bytes.
 
-#include "background/key_value_image.h"
+#include "raft/background/key_value_image.h"
 
 #include <gtest/gtest.h>
 

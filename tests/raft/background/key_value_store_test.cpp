@@ -1,13 +1,13 @@
 // The running example's commands, and everything that is not one.
 
-#include "background/key_value_store.h"
+#include "raft/background/key_value_store.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
-#include "core/digest.h"
-#include "core/random.h"
+#include "raft/core/digest.h"
+#include "raft/core/random.h"
 
 namespace raft::key_value_store_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "clients/client.h"
+#include "raft/clients/client.h"
 
 #include <gtest/gtest.h>
 

@@ -1,11 +1,11 @@
 /// @file
 /// Why a new leader commits before it answers: dissertation section 6.4, first step.
 
-#include "clients/commit_before_read.h"
+#include "raft/clients/commit_before_read.h"
 
 #include <gtest/gtest.h>
 
-#include "clients/reading_cluster.h"
+#include "raft/clients/reading_cluster.h"
 
 namespace raft {
 namespace {

@@ -1,11 +1,11 @@
 /// @file
 /// How long a leader may answer without asking: dissertation section 6.4.1.
 
-#include "clients/leader_lease.h"
+#include "raft/clients/leader_lease.h"
 
 #include <gtest/gtest.h>
 
-#include "clients/reading_cluster.h"
+#include "raft/clients/reading_cluster.h"
 
 namespace raft {
 namespace {

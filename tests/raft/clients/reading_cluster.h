@@ -7,8 +7,8 @@
 #include <optional>
 #include <variant>
 
-#include "clients/reading_node.h"
-#include "node/hand_cluster.h"
+#include "raft/clients/reading_node.h"
+#include "raft/node/hand_cluster.h"
 
 namespace raft {
 

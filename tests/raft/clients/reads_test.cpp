@@ -2,13 +2,13 @@
 /// How a read gets its index: dissertation section 6.4. Three servers; S1 leads, and has committed
 /// its no-op and one command.
 
-#include "clients/reads.h"
+#include "raft/clients/reads.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
-#include "clients/reading_cluster.h"
+#include "raft/clients/reading_cluster.h"
 
 namespace raft {
 namespace {

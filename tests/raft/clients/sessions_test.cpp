@@ -1,14 +1,14 @@
 /// @file
 /// A command that comes again takes effect once, and is answered as it was.
 
-#include "clients/sessions.h"
+#include "raft/clients/sessions.h"
 
 #include <gtest/gtest.h>
 
 #include <optional>
 #include <string>
 
-#include "background/key_value_image.h"
+#include "raft/background/key_value_image.h"
 
 namespace raft {
 namespace {

@@ -1,13 +1,13 @@
 /// @file
 /// How a leader makes sure that it leads: dissertation section 6.4, third step.
 
-#include "clients/verify_before_read.h"
+#include "raft/clients/verify_before_read.h"
 
 #include <gtest/gtest.h>
 
 #include <vector>
 
-#include "clients/reading_cluster.h"
+#include "raft/clients/reading_cluster.h"
 
 namespace raft {
 namespace {

@@ -13,9 +13,9 @@
 #include <variant>
 #include <vector>
 
-#include "compaction/compacting_node.h"
-#include "core/checksum.h"
-#include "node/hand_cluster.h"
+#include "raft/compaction/compacting_node.h"
+#include "raft/core/checksum.h"
+#include "raft/node/hand_cluster.h"
 
 namespace raft {
 

@@ -1,7 +1,7 @@
 /// @file
 /// Snapshots in the node: when the log is cut, and how one comes to a follower that lags far.
 
-#include "compaction/compaction.h"
+#include "raft/compaction/compaction.h"
 
 #include <gtest/gtest.h>
 
@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "compaction/compacting_cluster.h"
+#include "raft/compaction/compacting_cluster.h"
 
 namespace raft {
 namespace {

@@ -1,14 +1,14 @@
 /// @file
 /// Compares the incremental byte counts with plain sums over random logs.
 
-#include "compaction/log_bytes.h"
+#include "raft/compaction/log_bytes.h"
 
 #include <gtest/gtest.h>
 
 #include <cstdint>
 #include <string>
 
-#include "core/random.h"
+#include "raft/core/random.h"
 
 namespace raft::log_bytes_test {
 namespace {

@@ -1,13 +1,13 @@
 /// @file
 /// How long, and how much of its log, a leader retains for a follower that is catching up.
 
-#include "compaction/log_pins.h"
+#include "raft/compaction/log_pins.h"
 
 #include <gtest/gtest.h>
 
 #include <cstdint>
 
-#include "compaction/compacting_cluster.h"
+#include "raft/compaction/compacting_cluster.h"
 
 namespace raft::log_pins_test {
 namespace {

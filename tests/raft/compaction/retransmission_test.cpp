@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <map>
 
-#include "compaction/transfer.h"
-#include "core/random.h"
+#include "raft/compaction/transfer.h"
+#include "raft/core/random.h"
 
 namespace raft::retransmission_test {
 namespace {

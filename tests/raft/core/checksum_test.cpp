@@ -1,6 +1,6 @@
 // The checksum is the standard's (RFC 3720, appendix B.4).
 
-#include "core/checksum.h"
+#include "raft/core/checksum.h"
 
 #include <gtest/gtest.h>
 

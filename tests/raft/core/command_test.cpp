@@ -1,6 +1,6 @@
 // A command is bytes, and its copies share them.
 
-#include "core/command.h"
+#include "raft/core/command.h"
 
 #include <gtest/gtest.h>
 

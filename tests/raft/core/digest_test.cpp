@@ -1,6 +1,6 @@
 // A fingerprint is the same for equal values, and every field of a value matters to it.
 
-#include "core/digest.h"
+#include "raft/core/digest.h"
 
 #include <gtest/gtest.h>
 
@@ -10,7 +10,7 @@
 #include <variant>
 #include <vector>
 
-#include "core/log.h"
+#include "raft/core/log.h"
 
 namespace raft {
 namespace {

@@ -1,6 +1,6 @@
 // Our own bugs stop the program, and say where and what.
 
-#include "core/ensure.h"
+#include "raft/core/ensure.h"
 
 #include <gtest/gtest.h>
 

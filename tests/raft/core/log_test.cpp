@@ -1,6 +1,6 @@
 // The log against a naive twin, for all small logs.
 
-#include "core/log.h"
+#include "raft/core/log.h"
 
 #include <gtest/gtest.h>
 

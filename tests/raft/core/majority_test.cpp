@@ -1,6 +1,6 @@
 // Majorities, exhaustively for all sets of up to seven voters.
 
-#include "core/majority.h"
+#include "raft/core/majority.h"
 
 #include <gtest/gtest.h>
 

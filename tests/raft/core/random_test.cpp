@@ -1,6 +1,6 @@
 // Chance is the same on every machine.
 
-#include "core/random.h"
+#include "raft/core/random.h"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 /// @file
 /// Who sits where, as a value.
 
-#include "core/roster.h"
+#include "raft/core/roster.h"
 
 #include <gtest/gtest.h>
 

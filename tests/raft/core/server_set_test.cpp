@@ -1,6 +1,6 @@
 // A set of servers behaves as std::set would, on random histories of use.
 
-#include "core/server_set.h"
+#include "raft/core/server_set.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include <set>
 #include <vector>
 
-#include "core/random.h"
+#include "raft/core/random.h"
 
 namespace raft {
 namespace {

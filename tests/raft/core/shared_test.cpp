@@ -1,4 +1,4 @@
-#include "core/shared.h"
+#include "raft/core/shared.h"
 
 #include <gtest/gtest.h>
 

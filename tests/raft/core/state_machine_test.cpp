@@ -1,15 +1,15 @@
 // Equal logs give equal state machines: the promise on which all of Raft rests.
 
-#include "core/state_machine.h"
+#include "raft/core/state_machine.h"
 
 #include <gtest/gtest.h>
 
 #include <array>
 #include <string>
 
-#include "background/key_value_store.h"
-#include "core/digest.h"
-#include "core/random.h"
+#include "raft/background/key_value_store.h"
+#include "raft/core/digest.h"
+#include "raft/core/random.h"
 
 namespace raft {
 namespace {

@@ -1,6 +1,6 @@
 // The words: their order, their text, and that the compiler keeps them apart.
 
-#include "core/vocabulary.h"
+#include "raft/core/vocabulary.h"
 
 #include <gtest/gtest.h>
 

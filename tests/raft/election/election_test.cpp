@@ -2,13 +2,13 @@
 /// The rules of Figure 2 that chapter 2 obeys, one by one: on the node of chapter 2 alone, and
 /// again on the whole of Raft, because a later part may add to a rule but never change it.
 
-#include "election/election.h"
+#include "raft/election/election.h"
 
 #include <gtest/gtest.h>
 
-#include "election/election_node.h"
-#include "membership/raft.h"
-#include "node/hand_cluster.h"
+#include "raft/election/election_node.h"
+#include "raft/membership/raft.h"
+#include "raft/node/hand_cluster.h"
 
 namespace raft {
 namespace {

@@ -1,7 +1,7 @@
 /// @file
 /// The two timers of chapter 2, alone.
 
-#include "election/election_timer.h"
+#include "raft/election/election_timer.h"
 
 #include <gtest/gtest.h>
 

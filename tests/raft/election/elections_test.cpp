@@ -3,9 +3,9 @@
 
 #include <gtest/gtest.h>
 
-#include "election/election_node.h"
-#include "membership/raft.h"
-#include "node/hand_cluster.h"
+#include "raft/election/election_node.h"
+#include "raft/membership/raft.h"
+#include "raft/node/hand_cluster.h"
 
 namespace raft {
 namespace {

@@ -1,11 +1,11 @@
 // A newcomer catches up before it gets a vote: dissertation section 4.2.1.
 
-#include "membership/catch_up.h"
+#include "raft/membership/catch_up.h"
 
 #include <gtest/gtest.h>
 
-#include "membership/raft.h"
-#include "node/hand_cluster.h"
+#include "raft/membership/raft.h"
+#include "raft/node/hand_cluster.h"
 
 namespace raft {
 namespace {

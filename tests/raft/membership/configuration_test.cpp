@@ -1,12 +1,12 @@
 /// @file
 /// Configurations as values: their encoding, and the arithmetic of dissertation section 4.1.
 
-#include "membership/configuration.h"
+#include "raft/membership/configuration.h"
 
 #include <gtest/gtest.h>
 
-#include "membership/raft.h"
-#include "node/hand_cluster.h"
+#include "raft/membership/raft.h"
+#include "raft/node/hand_cluster.h"
 
 namespace raft {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "membership/raft.h"
-#include "node/hand_cluster.h"
+#include "raft/membership/raft.h"
+#include "raft/node/hand_cluster.h"
 
 namespace raft {
 namespace {

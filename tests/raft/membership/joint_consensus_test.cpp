@@ -2,12 +2,12 @@
 /// Many servers change at once, by way of a joint configuration: paper section 6 and Figure 11;
 /// dissertation section 4.3.
 
-#include "membership/joint_consensus.h"
+#include "raft/membership/joint_consensus.h"
 
 #include <gtest/gtest.h>
 
-#include "membership/raft.h"
-#include "node/hand_cluster.h"
+#include "raft/membership/raft.h"
+#include "raft/node/hand_cluster.h"
 
 namespace raft {
 namespace {

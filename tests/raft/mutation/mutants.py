@@ -2,7 +2,7 @@
 
 A template's tree is that of its text, so a rule is changed once, however many nodes are made of it.
 What the compiler alone looks at (concepts, `static_assert`, `if constexpr`) is left as it is:
-tests/node/part_checks/ is about that.
+tests/raft/node/part_checks/ is about that.
 """
 
 import hashlib

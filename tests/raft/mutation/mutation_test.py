@@ -130,7 +130,7 @@ class Loop(unittest.TestCase):
     def test_each_mutant_is_put_to_one_program_after_the_other_until_one_notices(self):
         mutants_in_file = []
         for number in (1, 2, 3):
-            mutant = mutants.Mutant("code/core/log.h", 0, 5, "", "expression")
+            mutant = mutants.Mutant("code/raft/core/log.h", 0, 5, "", "expression")
             mutant.number, mutant.line, mutant.original = number, 1, "first"
             mutant.for_the_compiler, mutant.whole_line = False, ""
             mutants_in_file.append(mutant)

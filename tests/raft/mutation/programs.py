@@ -32,7 +32,7 @@ class Programs:
     def flags(self):
         return [*FLAGS, "-O0", "-mpopcnt", "-ferror-limit=0",
                 f"-I{self.overlay}/code", f"-I{self.root}/code",
-                f"-I{self.root}/tests", f"-I{self.root}/tests/mutation",
+                f"-I{self.root}/tests", f"-I{self.root}/tests/raft/mutation",
                 f'-DRAFT_SOURCE_DIR="{self.root}"']
 
     def tests_of(self, folder):

@@ -7,7 +7,7 @@ A mutant is a small change in one place: `<=` becomes `<`, a call is left out, a
 meant. All the mutants of all files are compiled into the test programs of their folders once, each
 asleep, and then let loose one after the other. One that no test notices has survived: either a test
 is missing, or the change makes no difference. The latter are named, with the reason, in
-tests/mutation/explained.toml.
+tests/raft/mutation/explained.toml.
 
 The sources are never touched: what is compiled lies in build/mutation/, and so does the result,
 result.json and result.txt. The compiler is clang 19, as it reads the syntax tree out, too.
@@ -31,16 +31,16 @@ from mutants import mutants_of
 from programs import JUDGES, PARTS, Programs, write_if_changed
 from schemata import with_all
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 BUILD = ROOT / "build" / "mutation"
 FILES = """
-core/log.h core/server_set.h core/majority.h core/vocabulary.h
-node/gate.h node/effects.h node/entries.h node/setup.h node/node.h
-election/election.h election/election_timer.h
-replication/progress.h replication/replication.h
-safety/commit_current_term_only.h safety/durability.h safety/election_restriction.h
-membership/catch_up.h membership/commit_before_change.h membership/configuration.h
-membership/joint_consensus.h membership/membership.h membership/one_change_at_a_time.h
+raft/core/log.h raft/core/server_set.h raft/core/majority.h raft/core/vocabulary.h
+raft/node/gate.h raft/node/effects.h raft/node/entries.h raft/node/setup.h raft/node/node.h
+raft/election/election.h raft/election/election_timer.h
+raft/replication/progress.h raft/replication/replication.h
+raft/safety/commit_current_term_only.h raft/safety/durability.h raft/safety/election_restriction.h
+raft/membership/catch_up.h raft/membership/commit_before_change.h raft/membership/configuration.h
+raft/membership/joint_consensus.h raft/membership/membership.h raft/membership/one_change_at_a_time.h
 """.split()
 
 
@@ -50,7 +50,7 @@ def options():
         description=summary, epilog=details.split("\n\n", 1)[1],
         formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--only", metavar="FILE", action="append", default=[],
-                        help="a file below code/, e.g. election/election.h; may be said again")
+                        help="a file below code/, e.g. raft/election/election.h; may be said again")
     parser.add_argument("--sample", metavar="N", type=int, help="that many, drawn by chance")
     parser.add_argument("--seed", metavar="S", type=int, default=1, help="which chance (1)")
     parser.add_argument("--own", action="store_true",

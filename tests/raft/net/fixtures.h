@@ -15,7 +15,7 @@
 #include <string>
 #include <thread>
 
-#include "net/tls.h"
+#include "raft/net/tls.h"
 
 namespace raft::net::fixtures {
 

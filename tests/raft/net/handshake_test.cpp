@@ -1,14 +1,14 @@
 /// @file
 /// The bytes of the handshake, version negotiation, and address syntax.
 
-#include "net/handshake.h"
+#include "raft/net/handshake.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
-#include "net/address.h"
-#include "net/grpc_refusal.h"
+#include "raft/net/address.h"
+#include "raft/net/grpc_refusal.h"
 
 namespace raft::net::handshake_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "net/id_table.h"
+#include "raft/net/id_table.h"
 
 #include <gtest/gtest.h>
 
@@ -6,7 +6,7 @@
 #include <iterator>
 #include <map>
 
-#include "core/random.h"
+#include "raft/core/random.h"
 
 namespace raft::net::id_table_test {
 namespace {

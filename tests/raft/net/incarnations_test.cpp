@@ -1,7 +1,7 @@
 /// @file
-/// The rules of coordination/incarnations.h. tests/replica_sim/ runs them in clusters.
+/// The rules of coordination/incarnations.h. tests/raft/replica_sim/ runs them in clusters.
 
-#include "coordination/incarnations.h"
+#include "raft/coordination/incarnations.h"
 
 #include <gtest/gtest.h>
 
@@ -11,8 +11,8 @@
 #include <string>
 #include <utility>
 
-#include "core/random.h"
-#include "net/handshake.h"
+#include "raft/core/random.h"
+#include "raft/net/handshake.h"
 
 namespace raft::net::incarnations_test {
 namespace {

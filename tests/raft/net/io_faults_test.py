@@ -10,7 +10,7 @@ import sys
 import unittest
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "service"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "raftd/service"))
 
 from cluster import free_ports  # noqa: E402
 from failing_calls import (  # noqa: E402

@@ -17,8 +17,8 @@
 #include <string_view>
 #include <vector>
 
-#include "net/recovery.h"
-#include "net/replica.h"
+#include "raft/net/recovery.h"
+#include "raft/net/replica.h"
 
 namespace {
 

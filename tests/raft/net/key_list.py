@@ -7,7 +7,7 @@ import time
 import unittest
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "service"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "raftd/service"))
 
 from cluster import free_ports  # noqa: E402
 

@@ -1,7 +1,7 @@
 /// @file
 /// The peer transport on loopback, against itself and against raw sockets.
 
-#include "net/peer_transport.h"
+#include "raft/net/peer_transport.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -15,10 +15,10 @@
 #include <string>
 #include <vector>
 
-#include "core/random.h"
-#include "net/fixtures.h"
-#include "net/socket.h"
-#include "wire/framing.h"
+#include "raft/core/random.h"
+#include "raft/net/fixtures.h"
+#include "raft/net/socket.h"
+#include "raft/wire/framing.h"
 
 namespace raft::net::peer_transport_test {
 namespace {

@@ -1,7 +1,7 @@
 /// @file
-/// recover_cluster() with real files and loopback sockets. tests/replica_sim/ interrupts it.
+/// recover_cluster() with real files and loopback sockets. tests/raft/replica_sim/ interrupts it.
 
-#include "net/recovery.h"
+#include "raft/net/recovery.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -14,12 +14,12 @@
 #include <memory>
 #include <string>
 
-#include "core/checksum.h"
-#include "net/fixtures.h"
-#include "net/peer_transport.h"
-#include "net/replica.h"
-#include "storage/disk.h"
-#include "storage/segment.h"
+#include "raft/core/checksum.h"
+#include "raft/net/fixtures.h"
+#include "raft/net/peer_transport.h"
+#include "raft/net/replica.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/segment.h"
 
 namespace raft::net::recovery_test {
 namespace {

@@ -1,7 +1,7 @@
 /// @file
-/// Specific cases for clusters of ReplicaCore. tests/replica_sim/ injects random faults.
+/// Specific cases for clusters of ReplicaCore. tests/raft/replica_sim/ injects random faults.
 
-#include "net/replica_core.h"
+#include "raft/net/replica_core.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -14,9 +14,9 @@
 #include <string>
 #include <vector>
 
-#include "core/random.h"
-#include "net/replica_membership.h"
-#include "storage/simulated_disk.h"
+#include "raft/core/random.h"
+#include "raft/net/replica_membership.h"
+#include "raft/storage/simulated_disk.h"
 
 namespace raft::net::replica_core_test {
 namespace {

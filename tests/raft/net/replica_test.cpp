@@ -1,7 +1,7 @@
 /// @file
 /// Replica with real threads, files and loopback sockets.
 
-#include "net/replica.h"
+#include "raft/net/replica.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -16,9 +16,9 @@
 #include <thread>
 #include <type_traits>
 
-#include "net/fixtures.h"
-#include "net/peer_transport.h"
-#include "net/replica_directory.h"
+#include "raft/net/fixtures.h"
+#include "raft/net/peer_transport.h"
+#include "raft/net/replica_directory.h"
 
 namespace raft::net::replica_test {
 namespace {

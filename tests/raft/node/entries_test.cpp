@@ -2,12 +2,12 @@
 /// The entries of a message, and the pool that makes them: shared between messages, used again,
 /// never changed under somebody who holds them.
 
-#include "node/entries.h"
+#include "raft/node/entries.h"
 
 #include <gtest/gtest.h>
 
-#include "membership/raft.h"
-#include "node/hand_cluster.h"
+#include "raft/membership/raft.h"
+#include "raft/node/hand_cluster.h"
 
 namespace raft {
 namespace {

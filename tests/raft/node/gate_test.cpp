@@ -1,13 +1,13 @@
 /// @file
 /// The gate: a message that no honest server sends is counted and changes nothing.
 
-#include "node/gate.h"
+#include "raft/node/gate.h"
 
 #include <gtest/gtest.h>
 
-#include "availability/available_node.h"
-#include "membership/raft.h"
-#include "node/hand_cluster.h"
+#include "raft/availability/available_node.h"
+#include "raft/membership/raft.h"
+#include "raft/node/hand_cluster.h"
 
 namespace raft {
 namespace {

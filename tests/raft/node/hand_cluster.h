@@ -22,19 +22,19 @@
 #include <variant>
 #include <vector>
 
-#include "availability/leadership_transfer.h"
-#include "availability/parallel_write.h"
-#include "core/ensure.h"
-#include "core/log.h"
-#include "core/server_set.h"
-#include "invariants/invariants.h"
-#include "invariants/violation.h"
-#include "membership/configuration.h"
-#include "node/effects.h"
-#include "node/messages.h"
-#include "node/setup.h"
-#include "simulation/host.h"
-#include "simulation/input.h"
+#include "analysis/invariants/invariants.h"
+#include "analysis/invariants/violation.h"
+#include "raft/availability/leadership_transfer.h"
+#include "raft/availability/parallel_write.h"
+#include "raft/core/ensure.h"
+#include "raft/core/log.h"
+#include "raft/core/server_set.h"
+#include "raft/membership/configuration.h"
+#include "raft/node/effects.h"
+#include "raft/node/messages.h"
+#include "raft/node/setup.h"
+#include "sim/simulation/host.h"
+#include "sim/simulation/input.h"
 
 namespace raft {
 

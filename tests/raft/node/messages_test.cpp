@@ -1,13 +1,13 @@
 // An explorer that took two different messages for one would leave states out of its search.
 
-#include "node/messages.h"
+#include "raft/node/messages.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
-#include "core/digest.h"
-#include "node/hand_cluster.h"
+#include "raft/core/digest.h"
+#include "raft/node/hand_cluster.h"
 
 namespace raft {
 namespace {

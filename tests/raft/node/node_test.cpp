@@ -1,16 +1,16 @@
 /// @file
 /// The frame: a node is the sum of its parts, a regular value, and a function of its inputs.
 
-#include "node/node.h"
+#include "raft/node/node.h"
 
 #include <gtest/gtest.h>
 
-#include "core/random.h"
-#include "election/election_node.h"
-#include "membership/raft.h"
-#include "node/hand_cluster.h"
-#include "replication/replicating_node.h"
-#include "safety/safe_node.h"
+#include "raft/core/random.h"
+#include "raft/election/election_node.h"
+#include "raft/membership/raft.h"
+#include "raft/node/hand_cluster.h"
+#include "raft/replication/replicating_node.h"
+#include "raft/safety/safe_node.h"
 
 namespace raft {
 namespace {

@@ -1,4 +1,4 @@
-# The library's replica, in the environment of the member simulation (code/member_sim/).
+# The library's replica, in the environment of the member simulation (code/sim/member_sim/).
 if(NOT TARGET raft-net)
   add_test_unless("raft::net is not built" replica_sim.short_campaign AREAS unit member)
   return()

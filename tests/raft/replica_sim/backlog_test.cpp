@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string>
 
-#include "replica_sim/simulated_replicas.h"
+#include "raft/replica_sim/simulated_replicas.h"
 
 namespace raft::replica_sim::backlog_test {
 namespace {

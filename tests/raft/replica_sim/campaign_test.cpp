@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
-#include "replica_sim/replica_run.h"
-#include "replica_sim/seeds.h"
+#include "raft/replica_sim/replica_run.h"
+#include "raft/replica_sim/seeds.h"
 
 namespace raft::replica_sim {
 namespace {

@@ -1,4 +1,4 @@
-#include "replica_sim/directory_run.h"
+#include "raft/replica_sim/directory_run.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
-#include "member_sim/faults.h"
-#include "replica_sim/simulated_replicas.h"
-#include "storage/saved_state.h"
+#include "raft/replica_sim/simulated_replicas.h"
+#include "raft/storage/saved_state.h"
+#include "sim/member_sim/faults.h"
 
 namespace raft::replica_sim {
 namespace {

@@ -8,7 +8,7 @@
 #include <map>
 #include <string_view>
 
-#include "member_sim/report.h"
+#include "sim/member_sim/report.h"
 
 namespace raft::replica_sim {
 

@@ -7,9 +7,9 @@
 #include <string>
 #include <string_view>
 
-#include "member_sim/bugs.h"
-#include "replica_sim/directory_run.h"
-#include "replica_sim/seeds.h"
+#include "raft/replica_sim/directory_run.h"
+#include "raft/replica_sim/seeds.h"
+#include "sim/member_sim/bugs.h"
 
 namespace raft::replica_sim {
 namespace {

@@ -1,4 +1,4 @@
-#include "replica_sim/recovery_run.h"
+#include "raft/replica_sim/recovery_run.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -10,13 +10,13 @@
 #include <utility>
 #include <vector>
 
-#include "member_sim/faults.h"
-#include "net/incarnations_file.h"
-#include "net/recovery_plan.h"
-#include "replica_sim/simulated_replicas.h"
-#include "storage/recovery.h"
-#include "storage/snapshot_recovery.h"
-#include "storage/whole_file.h"
+#include "raft/net/incarnations_file.h"
+#include "raft/net/recovery_plan.h"
+#include "raft/replica_sim/simulated_replicas.h"
+#include "raft/storage/recovery.h"
+#include "raft/storage/snapshot_recovery.h"
+#include "raft/storage/whole_file.h"
+#include "sim/member_sim/faults.h"
 
 namespace raft::replica_sim {
 namespace {

@@ -6,8 +6,8 @@
 #include <map>
 #include <string_view>
 
-#include "member_sim/plan.h"
-#include "member_sim/report.h"
+#include "sim/member_sim/plan.h"
+#include "sim/member_sim/report.h"
 
 namespace raft::replica_sim {
 

@@ -7,12 +7,12 @@
 #include <string>
 #include <vector>
 
-#include "replica_sim/recovery_run.h"
-#include "replica_sim/seeds.h"
-#include "storage/saved_state.h"
-#include "storage/simulated_disk.h"
-#include "storage/snapshot_file.h"
-#include "storage/write_ahead_log.h"
+#include "raft/replica_sim/recovery_run.h"
+#include "raft/replica_sim/seeds.h"
+#include "raft/storage/saved_state.h"
+#include "raft/storage/simulated_disk.h"
+#include "raft/storage/snapshot_file.h"
+#include "raft/storage/write_ahead_log.h"
 
 namespace raft::replica_sim {
 namespace {

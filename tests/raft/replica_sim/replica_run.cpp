@@ -1,4 +1,4 @@
-#include "replica_sim/replica_run.h"
+#include "raft/replica_sim/replica_run.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -10,10 +10,10 @@
 #include <utility>
 #include <vector>
 
-#include "linearizability/linearizability.h"
-#include "member_sim/faults.h"
-#include "net/replica_membership.h"
-#include "replica_sim/simulated_replicas.h"
+#include "analysis/linearizability/linearizability.h"
+#include "raft/net/replica_membership.h"
+#include "raft/replica_sim/simulated_replicas.h"
+#include "sim/member_sim/faults.h"
 
 namespace raft::replica_sim {
 namespace {

@@ -2,8 +2,8 @@
 /// @file
 /// Runs a plan of the member simulation on the library's replicas.
 
-#include "member_sim/plan.h"
-#include "member_sim/report.h"
+#include "sim/member_sim/plan.h"
+#include "sim/member_sim/report.h"
 
 namespace raft::replica_sim {
 

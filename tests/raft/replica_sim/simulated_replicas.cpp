@@ -1,12 +1,12 @@
-#include "replica_sim/simulated_replicas.h"
+#include "raft/replica_sim/simulated_replicas.h"
 
 #include <algorithm>
 #include <ranges>
 #include <utility>
 #include <variant>
 
-#include "background/key_value_store.h"
-#include "net/replica_membership.h"
+#include "raft/background/key_value_store.h"
+#include "raft/net/replica_membership.h"
 
 namespace raft::replica_sim {
 namespace {

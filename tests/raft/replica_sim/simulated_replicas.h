@@ -14,8 +14,8 @@
 #include <utility>
 #include <vector>
 
-#include "member_sim/environment.h"
-#include "net/replica_core.h"
+#include "raft/net/replica_core.h"
+#include "sim/member_sim/environment.h"
 
 namespace raft::replica_sim {
 

@@ -4,9 +4,9 @@
 
 #include <gtest/gtest.h>
 
-#include "node/hand_cluster.h"
-#include "replication/replicating_node.h"
-#include "safety/safe_node.h"
+#include "raft/node/hand_cluster.h"
+#include "raft/replication/replicating_node.h"
+#include "raft/safety/safe_node.h"
 
 namespace raft {
 namespace {

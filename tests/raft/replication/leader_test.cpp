@@ -4,8 +4,8 @@
 
 #include <gtest/gtest.h>
 
-#include "node/hand_cluster.h"
-#include "replication/replicating_node.h"
+#include "raft/node/hand_cluster.h"
+#include "raft/replication/replicating_node.h"
 
 namespace raft {
 namespace {

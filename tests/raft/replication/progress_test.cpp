@@ -1,11 +1,11 @@
 /// @file
 /// What a leader knows of its followers, alone: nextIndex and matchIndex of Figure 2.
 
-#include "replication/progress.h"
+#include "raft/replication/progress.h"
 
 #include <gtest/gtest.h>
 
-#include "node/hand_cluster.h"
+#include "raft/node/hand_cluster.h"
 
 namespace raft {
 namespace {

@@ -1,12 +1,12 @@
 /// @file
 /// What a leader may count: paper section 5.4.2 and Figure 8; dissertation section 3.6.2.
 
-#include "safety/commit_current_term_only.h"
+#include "raft/safety/commit_current_term_only.h"
 
 #include <gtest/gtest.h>
 
-#include "node/hand_cluster.h"
-#include "safety/safe_node.h"
+#include "raft/node/hand_cluster.h"
+#include "raft/safety/safe_node.h"
 
 namespace raft {
 namespace {

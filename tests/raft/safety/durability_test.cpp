@@ -2,14 +2,14 @@
 /// What a server may not forget: paper section 5.1 and Figure 2, persistent state; dissertation
 /// section 3.8.
 
-#include "safety/durability.h"
+#include "raft/safety/durability.h"
 
 #include <gtest/gtest.h>
 
-#include "node/hand_cluster.h"
-#include "safety/commit_current_term_only.h"
-#include "safety/election_restriction.h"
-#include "safety/safe_node.h"
+#include "raft/node/hand_cluster.h"
+#include "raft/safety/commit_current_term_only.h"
+#include "raft/safety/election_restriction.h"
+#include "raft/safety/safe_node.h"
 
 namespace raft {
 namespace {

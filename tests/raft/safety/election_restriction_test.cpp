@@ -1,14 +1,14 @@
 /// @file
 /// Who may win: paper section 5.4.1 and Figure 2, RequestVote rule 2; dissertation section 3.6.1.
 
-#include "safety/election_restriction.h"
+#include "raft/safety/election_restriction.h"
 
 #include <gtest/gtest.h>
 
-#include "node/hand_cluster.h"
-#include "safety/commit_current_term_only.h"
-#include "safety/durability.h"
-#include "safety/safe_node.h"
+#include "raft/node/hand_cluster.h"
+#include "raft/safety/commit_current_term_only.h"
+#include "raft/safety/durability.h"
+#include "raft/safety/safe_node.h"
 
 namespace raft {
 namespace {

@@ -6,10 +6,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "core/random.h"
-#include "membership/raft.h"
-#include "node/hand_cluster.h"
-#include "safety/safe_node.h"
+#include "raft/core/random.h"
+#include "raft/membership/raft.h"
+#include "raft/node/hand_cluster.h"
+#include "raft/safety/safe_node.h"
 
 namespace raft {
 namespace {

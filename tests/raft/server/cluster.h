@@ -12,12 +12,12 @@
 #include <utility>
 #include <vector>
 
-#include "background/key_value_image.h"
-#include "background/key_value_store.h"
-#include "core/random.h"
-#include "membership/raft.h"
-#include "server/server.h"
-#include "storage/simulated_disk.h"
+#include "raft/background/key_value_image.h"
+#include "raft/background/key_value_store.h"
+#include "raft/core/random.h"
+#include "raft/membership/raft.h"
+#include "raft/server/server.h"
+#include "raft/storage/simulated_disk.h"
 
 namespace raft {
 

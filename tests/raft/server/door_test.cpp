@@ -1,11 +1,11 @@
 /// @file
 /// Who is heard, where a seat has had several holders.
 
-#include "server/door.h"
+#include "raft/server/door.h"
 
 #include <gtest/gtest.h>
 
-#include "node/any_message.h"
+#include "raft/node/any_message.h"
 
 namespace raft::door_test {
 namespace {

@@ -1,12 +1,12 @@
 /// @file
 /// One server whole: what it promises is durable, what it answers stays true.
 
-#include "server/server.h"
+#include "raft/server/server.h"
 
 #include <gtest/gtest.h>
 
-#include "server/cluster.h"
-#include "server/under_fire.h"
+#include "raft/server/cluster.h"
+#include "raft/server/under_fire.h"
 
 namespace raft {
 namespace {

@@ -8,10 +8,10 @@
 #include <optional>
 #include <string>
 
-#include "compaction/compacting_node.h"
-#include "server/cluster.h"
-#include "server/snapshot_verifier.h"
-#include "storage/snapshot_file.h"
+#include "raft/compaction/compacting_node.h"
+#include "raft/server/cluster.h"
+#include "raft/server/snapshot_verifier.h"
+#include "raft/storage/snapshot_file.h"
 
 namespace raft::snapshot_limits_test {
 namespace {

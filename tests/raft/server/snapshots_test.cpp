@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "compaction/compacting_node.h"
-#include "server/cluster.h"
-#include "server/under_fire.h"
-#include "storage/snapshot_file.h"
+#include "raft/compaction/compacting_node.h"
+#include "raft/server/cluster.h"
+#include "raft/server/under_fire.h"
+#include "raft/storage/snapshot_file.h"
 
 namespace raft::snapshots_test {
 namespace {

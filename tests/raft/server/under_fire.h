@@ -8,7 +8,7 @@
 #include <string>
 #include <variant>
 
-#include "server/cluster.h"
+#include "raft/server/cluster.h"
 
 namespace raft {
 

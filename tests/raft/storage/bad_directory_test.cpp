@@ -17,9 +17,9 @@
 #include <map>
 #include <string>
 
-#include "storage/driver.h"
-#include "storage/file_disk.h"
-#include "storage/temporary_directory.h"
+#include "raft/storage/driver.h"
+#include "raft/storage/file_disk.h"
+#include "raft/storage/temporary_directory.h"
 
 namespace raft::storage::bad_directory_test {
 namespace {

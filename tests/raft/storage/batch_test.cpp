@@ -1,12 +1,12 @@
 // A batch is there whole, or torn, or damaged; and which of these can always be told.
 
-#include "storage/batch.h"
+#include "raft/storage/batch.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "core/random.h"
+#include "raft/core/random.h"
 
 namespace raft::storage {
 namespace {

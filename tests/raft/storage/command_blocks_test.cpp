@@ -1,14 +1,14 @@
 // Commands that stand side by side in blocks are commands like any other.
 
-#include "storage/command_blocks.h"
+#include "raft/storage/command_blocks.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 #include <vector>
 
-#include "storage/file_disk.h"
-#include "storage/temporary_directory.h"
+#include "raft/storage/file_disk.h"
+#include "raft/storage/temporary_directory.h"
 
 namespace raft::storage {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "storage/driver.h"
+#include "raft/storage/driver.h"
 
 namespace raft::storage {
 namespace {

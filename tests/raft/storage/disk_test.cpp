@@ -1,7 +1,7 @@
 // What a disk promises holds for the simulated one and for files alike. The simulated one may
 // promise less after a power failure, and is never kinder.
 
-#include "storage/disk.h"
+#include "raft/storage/disk.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -9,10 +9,10 @@
 #include <functional>
 #include <set>
 
-#include "core/random.h"
-#include "storage/file_disk.h"
-#include "storage/simulated_disk.h"
-#include "storage/temporary_directory.h"
+#include "raft/core/random.h"
+#include "raft/storage/file_disk.h"
+#include "raft/storage/simulated_disk.h"
+#include "raft/storage/temporary_directory.h"
 
 namespace raft::storage {
 namespace {

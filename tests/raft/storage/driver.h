@@ -14,8 +14,8 @@
 #include <utility>
 #include <vector>
 
-#include "storage/recovery.h"
-#include "storage/simulated_disk.h"
+#include "raft/storage/recovery.h"
+#include "raft/storage/simulated_disk.h"
 
 namespace raft::storage {
 

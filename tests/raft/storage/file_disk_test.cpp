@@ -1,6 +1,6 @@
 // The same log on real files: a process that dies at any operation, and what the next one finds.
 
-#include "storage/file_disk.h"
+#include "raft/storage/file_disk.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -8,8 +8,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "storage/driver.h"
-#include "storage/temporary_directory.h"
+#include "raft/storage/driver.h"
+#include "raft/storage/temporary_directory.h"
 
 namespace raft::storage {
 namespace {

@@ -1,6 +1,6 @@
 // Recovery rejects a directory with a missing or outdated file, and never one left by a crash.
 
-#include "storage/manifest.h"
+#include "raft/storage/manifest.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "storage/driver.h"
-#include "storage/snapshot_file.h"
+#include "raft/storage/driver.h"
+#include "raft/storage/snapshot_file.h"
 
 namespace raft::storage::manifest_test {
 namespace {

@@ -1,10 +1,10 @@
 // Records come back as they were written, and any bytes may be read as records.
 
-#include "storage/record.h"
+#include "raft/storage/record.h"
 
 #include <gtest/gtest.h>
 
-#include "core/random.h"
+#include "raft/core/random.h"
 
 namespace raft::storage {
 namespace {

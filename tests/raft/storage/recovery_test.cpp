@@ -1,11 +1,11 @@
 // What a server finds when it starts: its memory, or the reason why it must not go on.
 
-#include "storage/recovery.h"
+#include "raft/storage/recovery.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "storage/driver.h"
+#include "raft/storage/driver.h"
 
 namespace raft::storage {
 namespace {

@@ -1,6 +1,6 @@
 // A snapshot on a disk: whole and found, or not there; never half of one.
 
-#include "storage/snapshot_file.h"
+#include "raft/storage/snapshot_file.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/checksum.h"
-#include "storage/simulated_disk.h"
-#include "storage/snapshot_recovery.h"
+#include "raft/core/checksum.h"
+#include "raft/storage/simulated_disk.h"
+#include "raft/storage/snapshot_recovery.h"
 
 namespace raft::storage::snapshot_file_test {
 namespace {

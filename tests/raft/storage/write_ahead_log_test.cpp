@@ -1,13 +1,13 @@
 // The write-ahead log as long as it runs: saves gather, segments come and go.
 
-#include "storage/write_ahead_log.h"
+#include "raft/storage/write_ahead_log.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "core/digest.h"
-#include "storage/driver.h"
+#include "raft/core/digest.h"
+#include "raft/storage/driver.h"
 
 namespace raft::storage {
 namespace {

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "core/random.h"
-#include "node/message_fields.h"
-#include "wire/datagram.h"
+#include "raft/core/random.h"
+#include "raft/node/message_fields.h"
+#include "raft/wire/datagram.h"
 
 namespace raft::wire {
 

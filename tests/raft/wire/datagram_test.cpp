@@ -1,13 +1,13 @@
 // Every message comes back as it was sent, and what was damaged, misdirected or made up is refused.
 
-#include "wire/datagram.h"
+#include "raft/wire/datagram.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "core/checksum.h"
-#include "storage/encoding.h"
-#include "wire/any_message.h"
+#include "raft/core/checksum.h"
+#include "raft/storage/encoding.h"
+#include "raft/wire/any_message.h"
 
 namespace raft::wire {
 namespace {

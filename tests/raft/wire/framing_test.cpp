@@ -1,6 +1,6 @@
 // Datagrams come out of a stream as they went in, wherever the network cuts it.
 
-#include "wire/framing.h"
+#include "raft/wire/framing.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "member/address_book.h"
+#include "raftd/member/address_book.h"
 
 #include <gmock/gmock.h>
 

@@ -7,7 +7,7 @@
 #include <variant>
 #include <vector>
 
-#include "member/test_cluster.h"
+#include "raftd/member/test_cluster.h"
 
 namespace raft::member::cluster_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "member/member_change.h"
+#include "raftd/member/member_change.h"
 
 #include <gmock/gmock.h>
 

@@ -1,4 +1,4 @@
-#include "member/queue.h"
+#include "raftd/member/queue.h"
 
 #include <gmock/gmock.h>
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <variant>
 
-#include "member/test_cluster.h"
+#include "raftd/member/test_cluster.h"
 
 namespace raft::member {
 namespace {

@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "member/lock_waiter.h"
-#include "member/test_cluster.h"
+#include "raftd/member/lock_waiter.h"
+#include "raftd/member/test_cluster.h"
 
 namespace raft::member {
 namespace {

@@ -14,8 +14,8 @@
 #include <variant>
 #include <vector>
 
-#include "member_sim/simulated_cluster.h"
-#include "store/encoding.h"
+#include "raftd/store/encoding.h"
+#include "sim/member_sim/simulated_cluster.h"
 
 namespace raft::member {
 

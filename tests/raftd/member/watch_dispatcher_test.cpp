@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "member/test_cluster.h"
+#include "raftd/member/test_cluster.h"
 
 namespace raft::member {
 namespace {

@@ -1,5 +1,5 @@
 # Everything that can happen to three processes, for half a minute.
-# `tests/processes/faults.py build/bin/raftd build/bin/raft 3600 7` is the long form.
+# `tests/raftd/processes/faults.py build/bin/raftd build/bin/raft 3600 7` is the long form.
 if(RAFT_SERVICE)
   add_raftd_test(processes.faults faults.py $<TARGET_FILE:raft-program> 40 AREAS service)
   set_tests_properties(processes.faults PROPERTIES TIMEOUT 300)

@@ -1,10 +1,11 @@
 // What went wrong in etcd, each by the number under which it was published, as far as it is about
-// who may do what. Where it was not the store that was wrong, tests/service/auth_test.py has it.
+// who may do what. Where it was not the store that was wrong, tests/raftd/service/auth_test.py has
+// it.
 
 #include <gtest/gtest.h>
 
-#include "security/guard.h"
-#include "security/guarded.h"
+#include "raftd/security/guard.h"
+#include "raftd/security/guarded.h"
 
 namespace raft::security {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "security/guarded.h"
+#include "raftd/security/guarded.h"
 
 namespace raft::security {
 namespace {

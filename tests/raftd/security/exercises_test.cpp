@@ -10,7 +10,7 @@
 #include <sstream>
 #include <string>
 
-#include "security/guarded.h"
+#include "raftd/security/guarded.h"
 
 namespace raft::security {
 namespace {

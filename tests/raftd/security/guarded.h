@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "security/guarded_store.h"
-#include "store/encoding.h"
+#include "raftd/security/guarded_store.h"
+#include "raftd/store/encoding.h"
 
 namespace raft::security {
 

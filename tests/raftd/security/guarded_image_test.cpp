@@ -1,11 +1,11 @@
 // A guarded store in a snapshot, and out of it again.
 
-#include "security/guarded_image.h"
+#include "raftd/security/guarded_image.h"
 
 #include <gtest/gtest.h>
 
-#include "security/guarded.h"
-#include "security/words.h"
+#include "raftd/security/guarded.h"
+#include "raftd/security/words.h"
 
 namespace raft::security {
 namespace {

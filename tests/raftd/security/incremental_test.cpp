@@ -7,10 +7,10 @@
 #include <optional>
 #include <string>
 
-#include "core/random.h"
-#include "security/guard.h"
-#include "security/users.h"
-#include "store/leases.h"
+#include "raft/core/random.h"
+#include "raftd/security/guard.h"
+#include "raftd/security/users.h"
+#include "raftd/store/leases.h"
 
 namespace raft::security::incremental_test {
 namespace {

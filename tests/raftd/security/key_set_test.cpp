@@ -1,4 +1,4 @@
-#include "security/key_set.h"
+#include "raftd/security/key_set.h"
 
 #include <gtest/gtest.h>
 

@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "bugs/security.h"
-#include "security/guarded.h"
+#include "raftd/security/guarded.h"
+#include "sim/bugs/security.h"
 
 namespace raft::security {
 namespace {

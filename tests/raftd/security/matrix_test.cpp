@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/random.h"
-#include "security/guarded.h"
-#include "store/request_check.h"
+#include "raft/core/random.h"
+#include "raftd/security/guarded.h"
+#include "raftd/store/request_check.h"
 
 namespace raft::security {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <string>
 
-#include "security/caller.h"
-#include "security/guarded.h"
-#include "store/encoding.h"
+#include "raftd/security/caller.h"
+#include "raftd/security/guarded.h"
+#include "raftd/store/encoding.h"
 
 namespace raft::security::proposal_id_test {
 namespace {

@@ -1,8 +1,8 @@
-#include "security/users.h"
+#include "raftd/security/users.h"
 
 #include <gtest/gtest.h>
 
-#include "security/guarded.h"
+#include "raftd/security/guarded.h"
 
 namespace raft::security {
 namespace {

@@ -25,7 +25,7 @@ endif()
 add_raftd_test(smoke.raftd smoke_test.py -v)
 # The process from outside: what clients see who talk to three members while one of them dies.
 add_raftd_test(service.members service_test.py -v AREAS tsan service service-asan)
-# `tests/service/killed.py build/bin/raftd 200` is the long form.
+# `tests/raftd/service/killed.py build/bin/raftd 200` is the long form.
 add_raftd_test(service.killed killed.py 10 AREAS killed)
 # Certificates, and strangers without them.
 add_raftd_test(service.tls tls_test.py -v AREAS tsan service-api service-asan)
@@ -37,7 +37,7 @@ add_raftd_test(service.tls_options tls_options_test.py -v AREAS service-api serv
 add_raftd_test(service.peers peers_test.py -v AREAS service service-asan)
 add_raftd_test(service.peer_protocol peer_protocol_test.py -v AREAS service-api service-asan)
 add_raftd_test(service.limits limits_test.py -v AREAS service)
-# Strangers in crowds. `tests/service/strangers_test.py build/bin/raftd 10` is the long form.
+# Strangers in crowds. `tests/raftd/service/strangers_test.py build/bin/raftd 10` is the long form.
 add_raftd_test(service.strangers strangers_test.py AREAS service)
 # What the book shows of it.
 add_raftd_test(service.page page_test.py AREAS service-api service-asan)

@@ -1,4 +1,4 @@
-#include "service/listener/acceptor.h"
+#include "raftd/listener/acceptor.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "service/listener/admission.h"
+#include "raftd/listener/admission.h"
 
 #include <gtest/gtest.h>
 

@@ -29,8 +29,8 @@ from scrape import Scrape, get
 from secure_cluster import certificates
 
 RAFTD = os.path.abspath(sys.argv[1])
-ROOT = Path(__file__).resolve().parents[2]
-RULES = ROOT / "code/service/metrics/raftd-alerts.yml"
+ROOT = Path(__file__).resolve().parents[3]
+RULES = ROOT / "code/raftd/metrics/raftd-alerts.yml"
 PROGRAMS = ROOT / "build/tools/prometheus"
 TIMEOUT = 240  # seconds
 

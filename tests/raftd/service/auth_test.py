@@ -4,7 +4,7 @@
     auth_test.py RAFTD
 
 What went wrong in etcd stands here by its number, where it was not the store that was wrong;
-tests/security/advisories_test.cpp has the rest.
+tests/raftd/security/advisories_test.cpp has the rest.
 """
 
 import base64

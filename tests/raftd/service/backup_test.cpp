@@ -1,4 +1,4 @@
-#include "service/datadir/backup.h"
+#include "raftd/datadir/backup.h"
 
 #include <gmock/gmock.h>
 #include <unistd.h>
@@ -9,8 +9,8 @@
 #include <string>
 #include <tuple>
 
-#include "core/random.h"
-#include "service/base/sha256.h"
+#include "raft/core/random.h"
+#include "raftd/base/sha256.h"
 
 namespace raft::service {
 namespace {

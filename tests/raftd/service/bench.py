@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Benchmarks a three-member raftd cluster and, if etcd is installed, an etcd cluster beside it.
 
-Each client sends its requests to the leader, one at a time. The clients (tests/service/load/) are
+Each client sends its requests to the leader, one at a time. The clients (tests/raftd/service/load/) are
 minimal, because gRPC clients would use more CPU than the members. The two clusters take short
 turns, so that other load on the machine affects both. The tables show the median of the turns, and
 the median of the ratios of adjacent turns.
@@ -33,7 +33,7 @@ from large_values_bench import disk_usage
 from scrape import get
 from secure_cluster import certificates
 
-PROGRAMS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../build/bin")
+PROGRAMS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../build/bin")
 SECONDS = 1  # of a turn
 OPTIONS = argparse.Namespace()
 OVERWRITE_STEPS = 10

@@ -1,4 +1,4 @@
-#include "service/tls/certificate_names.h"
+#include "raftd/tls/certificate_names.h"
 
 #include <gtest/gtest.h>
 

@@ -14,7 +14,7 @@ from pathlib import Path
 from cluster import PATIENCE, begun_for, environment
 
 RAFTD = str(Path(sys.argv[1]).resolve())
-CHAPTER = Path(__file__).resolve().parents[2] / "chapters/11-store/chapter.md"
+CHAPTER = Path(__file__).resolve().parents[3] / "chapters/11-store/chapter.md"
 SECTION = CHAPTER.read_text(encoding="utf-8").partition("## The same operations on raftd")[2]
 
 

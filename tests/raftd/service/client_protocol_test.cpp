@@ -1,4 +1,4 @@
-#include "service/listener/client_protocol.h"
+#include "raftd/listener/client_protocol.h"
 
 #include <gtest/gtest.h>
 

@@ -248,7 +248,7 @@ def has_jwt(raftd):
 
 def find_etcd():
     """The etcd server on the PATH, or else the one that ./learn has unpacked, or None."""
-    root = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..")
+    root = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../..")
     return shutil.which("etcd") or shutil.which(os.path.join(root, "build/tools/etcd"))
 
 

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The options of automatic compaction. tests/member/compactor_test.cpp covers its schedule.
+"""The options of automatic compaction. tests/raftd/member/compactor_test.cpp covers its schedule.
 
     compaction_test.py RAFTD [TEST]
 """

@@ -19,8 +19,8 @@ from secure_cluster import Authority, certificates
 
 RAFTD = os.path.abspath(sys.argv[1])
 HERE = Path(__file__).resolve().parent
-SYSTEMD = HERE.parents[1] / "code/service/systemd"
-PAGE = HERE.parents[1] / "docs/operations/configuration.md"
+SYSTEMD = HERE.parents[2] / "code/raftd/systemd"
+PAGE = HERE.parents[2] / "docs/operations/configuration.md"
 
 
 class ConfigTest(unittest.TestCase):

@@ -28,7 +28,7 @@ from typing import Any
 import bench
 from cluster import PATIENCE, Cluster, Etcd, Member, find_etcd
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 sys.path.append(str(ROOT / "docs/_ext"))
 
 from pictures import curve_plot  # noqa: E402

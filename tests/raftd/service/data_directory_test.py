@@ -20,7 +20,7 @@ from cluster import PATIENCE, Cluster, Member, b64, begun_for, insist, wait_unti
 from faulty_machine import FaultyMachine
 
 RAFTD = os.path.abspath(sys.argv[1])
-FORMAT_1 = Path(__file__).resolve().parent / "../stored_data/8a6770fb/format-1/one.tar.xz"
+FORMAT_1 = Path(__file__).resolve().parent / "../../stored_data/8a6770fb/format-1/one.tar.xz"
 FIRST, SECOND = "0000000000000001.wal", "0000000000000002.wal"
 QUICK = ("--heartbeat-interval", "10", "--election-timeout", "100")
 

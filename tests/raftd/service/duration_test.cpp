@@ -1,4 +1,4 @@
-#include "service/base/duration.h"
+#include "raftd/base/duration.h"
 
 #include <gtest/gtest.h>
 

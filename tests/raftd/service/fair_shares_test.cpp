@@ -1,4 +1,4 @@
-#include "service/listener/fair_shares.h"
+#include "raftd/listener/fair_shares.h"
 
 #include <gtest/gtest.h>
 

@@ -64,7 +64,7 @@ int fdatasync(int file) {
   return -1;
 }
 
-// It calls from an address of its own, by which tests/processes/network.py knows it.
+// It calls from an address of its own, by which tests/raftd/processes/network.py knows it.
 int connect(int socket, __CONST_SOCKADDR_ARG to, socklen_t size) {
   FIND_REAL(connect);
   const char* const address = getenv("CALLS_FROM");

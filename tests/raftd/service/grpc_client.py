@@ -20,7 +20,7 @@ except ImportError:
     print("skipped: python3-grpcio or python3-protobuf is not installed")
     sys.exit(77)
 
-PROTO_FOLDER = Path(__file__).resolve().parents[2] / "code/service/proto"
+PROTO_FOLDER = Path(__file__).resolve().parents[3] / "code/raftd/proto"
 ALL_KEYS = {"key": b"\0", "range_end": b"\0"}
 CHANNEL_OPTIONS = [
     ("grpc.enable_http_proxy", 0),

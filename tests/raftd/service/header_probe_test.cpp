@@ -1,10 +1,10 @@
-#include "service/listener/header_probe.h"
+#include "raftd/listener/header_probe.h"
 
 #include <gmock/gmock.h>
 #include <grpcpp/grpcpp.h>
 
-#include "service/listener/grpc_listener.h"
-#include "service/rpc/absent_services.h"
+#include "raftd/listener/grpc_listener.h"
+#include "raftd/rpc/absent_services.h"
 
 namespace raft::service {
 namespace {

@@ -1,4 +1,4 @@
-#include "service/http/http_listener.h"
+#include "raftd/http/http_listener.h"
 
 #include <arpa/inet.h>
 #include <gmock/gmock.h>

@@ -29,7 +29,7 @@ from urllib.parse import urlencode
 from cluster import free_ports
 from grpc_cluster import GrpcCluster
 
-TOOLS = Path(__file__).resolve().parents[2] / "build/tools/kubernetes/bin"
+TOOLS = Path(__file__).resolve().parents[3] / "build/tools/kubernetes/bin"
 APISERVER = shutil.which("kube-apiserver", path=TOOLS)
 TIMEOUT = 180  # seconds, for a step such as starting the API server
 CACHED, UNCACHED = "configmaps", "secrets"  # by the API server's watch cache

@@ -31,7 +31,7 @@ from manual.machines import create_machines
 from manual.network import Loopback, Namespaces
 from manual.pages import MEMBERS, Hook, read_steps
 
-MANUAL = Path(__file__).resolve().parents[2] / "docs/operations"
+MANUAL = Path(__file__).resolve().parents[3] / "docs/operations"
 ORDER = ("install", "clustering", "tls", "authentication", "tuning", "monitoring",
          "compaction-and-quota", "backup-and-restore", "recovering-from-quorum-loss", "upgrading",
          "migrating-from-etcd", "troubleshooting",

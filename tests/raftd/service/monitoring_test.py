@@ -94,7 +94,7 @@ class CallMetrics(ClusterTest):
                                  - before.sum(metric, **labels, **more), 1, (name, metric, code))
 
     def test_the_slow_request_alert_leaves_out_calls_that_wait_by_design(self):
-        rules = Path(__file__).parents[2] / "code/service/metrics/raftd-alerts.yml"
+        rules = Path(__file__).parents[3] / "code/raftd/metrics/raftd-alerts.yml"
         (services,) = re.findall(r'handling_seconds_bucket\{grpc_service=~"([^"]+)"\}',
                                  rules.read_text(encoding="utf-8"))
         self.start()

@@ -23,7 +23,7 @@ from cluster import PATIENCE, free_ports
 from grpc_cluster import GrpcCluster
 
 RAFTD = os.path.abspath(sys.argv[1])
-PACKAGES = Path(__file__).resolve().parents[2] / "build/tools/patroni"
+PACKAGES = Path(__file__).resolve().parents[3] / "build/tools/patroni"
 TIMEOUT = 180  # seconds, for a step such as initdb or a failover
 
 try:

@@ -1,11 +1,11 @@
-#include "service/tracing/recorder.h"
+#include "raftd/tracing/recorder.h"
 
 #include <gmock/gmock.h>
 
 #include <vector>
 
-#include "security/caller.h"
-#include "store/encoding.h"
+#include "raftd/security/caller.h"
+#include "raftd/store/encoding.h"
 
 namespace raft::service::recorder_test {
 namespace {

@@ -1,6 +1,6 @@
 // The encoder must produce the same bytes as protobuf does from the translated messages.
 
-#include "service/rpc/response_encoder.h"
+#include "raftd/rpc/response_encoder.h"
 
 #include <gtest/gtest.h>
 
@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "core/random.h"
-#include "service/rpc/translation.h"
+#include "raft/core/random.h"
+#include "raftd/rpc/translation.h"
 
 namespace raft::service::response_encoder_test {
 namespace {

@@ -210,7 +210,7 @@ class FilesOfEtcd(Commands):
         etcd.processes.stop()
         directory = Path(etcd.processes.folder, "a.etcd")
         files = sorted(directory.rglob("*"))
-        backup = Path(__file__).resolve().parents[1] / "stored_data/8a6770fb/format-1/three.backup"
+        backup = Path(__file__).resolve().parents[2] / "stored_data/8a6770fb/format-1/three.backup"
         start = Cluster(RAFTD, str(self.folder), size=1).members[0].command
 
         replaced = subprocess.run(start, cwd=etcd.processes.folder, capture_output=True,

@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "store/client.h"
-#include "store/request_check.h"
+#include "raftd/store/client.h"
+#include "raftd/store/request_check.h"
 
 namespace raft::store {
 namespace {

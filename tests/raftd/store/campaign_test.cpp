@@ -5,11 +5,11 @@
 
 #include <string>
 
-#include "store/client.h"
-#include "store/drawing.h"
-#include "store/store_image.h"
-#include "store/twin.h"
-#include "store/watches.h"
+#include "raftd/store/client.h"
+#include "raftd/store/drawing.h"
+#include "raftd/store/store_image.h"
+#include "raftd/store/twin.h"
+#include "raftd/store/watches.h"
 
 namespace raft::store {
 namespace {

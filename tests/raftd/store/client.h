@@ -10,8 +10,8 @@
 #include <variant>
 #include <vector>
 
-#include "store/encoding.h"
-#include "store/store.h"
+#include "raftd/store/encoding.h"
+#include "raftd/store/store.h"
 
 namespace raft::store {
 

@@ -1,6 +1,6 @@
 // A store that defers large deletes behaves exactly like one that does not.
 
-#include "store/delete_backlog.h"
+#include "raftd/store/delete_backlog.h"
 
 #include <gtest/gtest.h>
 
@@ -11,10 +11,10 @@
 #include <variant>
 #include <vector>
 
-#include "store/client.h"
-#include "store/drawing.h"
-#include "store/store_image.h"
-#include "store/watches.h"
+#include "raftd/store/client.h"
+#include "raftd/store/drawing.h"
+#include "raftd/store/store_image.h"
+#include "raftd/store/watches.h"
 
 namespace raft::store {
 namespace {

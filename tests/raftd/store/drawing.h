@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <string>
 
-#include "core/random.h"
-#include "store/client.h"
-#include "store/watches.h"
+#include "raft/core/random.h"
+#include "raftd/store/client.h"
+#include "raftd/store/watches.h"
 
 namespace raft::store {
 

@@ -1,14 +1,14 @@
 // Requests, questions and answers as bytes; and bytes that are none.
 
-#include "store/encoding.h"
+#include "raftd/store/encoding.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <set>
 
-#include "core/random.h"
-#include "store/client.h"
+#include "raft/core/random.h"
+#include "raftd/store/client.h"
 
 namespace raft::store {
 namespace {

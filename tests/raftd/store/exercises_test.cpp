@@ -10,9 +10,9 @@
 #include <sstream>
 #include <string>
 
-#include "store/client.h"
-#include "store/lease_deadlines.h"
-#include "store/watches.h"
+#include "raftd/store/client.h"
+#include "raftd/store/lease_deadlines.h"
+#include "raftd/store/watches.h"
 
 namespace raft::store {
 namespace {

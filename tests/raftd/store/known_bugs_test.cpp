@@ -1,10 +1,10 @@
-// The real bugs of code/bugs/store.h, each on a course of events that the right store passes.
+// The real bugs of code/sim/bugs/store.h, each on a course of events that the right store passes.
 
 #include <gtest/gtest.h>
 
 #include <string>
 
-#include "bugs/store.h"
+#include "sim/bugs/store.h"
 
 namespace raft::store {
 namespace {

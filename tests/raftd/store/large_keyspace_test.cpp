@@ -9,11 +9,11 @@
 #include <utility>
 #include <vector>
 
-#include "core/random.h"
-#include "store/change_search.h"
-#include "store/client.h"
-#include "store/range.h"
-#include "store/watches.h"
+#include "raft/core/random.h"
+#include "raftd/store/change_search.h"
+#include "raftd/store/client.h"
+#include "raftd/store/range.h"
+#include "raftd/store/watches.h"
 
 namespace raft::store::large_keyspace_test {
 namespace {

@@ -1,14 +1,14 @@
 // Keys that end with a lease, and a lease that ends when the log says so.
 
-#include "store/leases.h"
+#include "raftd/store/leases.h"
 
 #include <gtest/gtest.h>
 
 #include <chrono>
 #include <set>
 
-#include "store/client.h"
-#include "store/lease_deadlines.h"
+#include "raftd/store/client.h"
+#include "raftd/store/lease_deadlines.h"
 
 namespace raft::store {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "store/client.h"
+#include "raftd/store/client.h"
 
 namespace raft::store {
 namespace {

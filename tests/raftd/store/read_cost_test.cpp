@@ -1,6 +1,6 @@
 // Large reads are recognized, and can run on another thread while the store changes.
 
-#include "store/read_cost.h"
+#include "raftd/store/read_cost.h"
 
 #include <gtest/gtest.h>
 
@@ -8,8 +8,8 @@
 #include <string>
 #include <thread>
 
-#include "store/client.h"
-#include "store/store_image.h"
+#include "raftd/store/client.h"
+#include "raftd/store/store_image.h"
 
 namespace raft::store {
 namespace {

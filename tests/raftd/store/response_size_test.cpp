@@ -1,6 +1,6 @@
 // Response limits are exact, and never affect the state.
 
-#include "store/response_size.h"
+#include "raftd/store/response_size.h"
 
 #include <gtest/gtest.h>
 
@@ -9,8 +9,8 @@
 #include <utility>
 #include <variant>
 
-#include "store/client.h"
-#include "store/drawing.h"
+#include "raftd/store/client.h"
+#include "raftd/store/drawing.h"
 
 namespace raft::store {
 namespace {

@@ -4,11 +4,11 @@
 
 #include <string>
 
-#include "compaction/compacting_node.h"
-#include "server/server.h"
-#include "storage/simulated_disk.h"
-#include "store/encoding.h"
-#include "store/store_image.h"
+#include "raft/compaction/compacting_node.h"
+#include "raft/server/server.h"
+#include "raft/storage/simulated_disk.h"
+#include "raftd/store/encoding.h"
+#include "raftd/store/store_image.h"
 
 namespace raft::store {
 namespace {

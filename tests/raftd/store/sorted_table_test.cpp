@@ -1,12 +1,12 @@
 // A table that is copied by sharing, beside one that is not.
 
-#include "store/sorted_table.h"
+#include "raftd/store/sorted_table.h"
 
 #include <gtest/gtest.h>
 
 #include <map>
 
-#include "core/random.h"
+#include "raft/core/random.h"
 
 namespace raft::store {
 namespace {

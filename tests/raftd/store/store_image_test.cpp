@@ -1,10 +1,10 @@
 // A store in a snapshot, and out of it again.
 
-#include "store/store_image.h"
+#include "raftd/store/store_image.h"
 
 #include <gtest/gtest.h>
 
-#include "store/client.h"
+#include "raftd/store/client.h"
 
 namespace raft::store {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <gtest/gtest.h>
 
-#include "store/client.h"
-#include "store/encoding.h"
-#include "store/request_check.h"
+#include "raftd/store/client.h"
+#include "raftd/store/encoding.h"
+#include "raftd/store/request_check.h"
 
 namespace raft::store {
 namespace {

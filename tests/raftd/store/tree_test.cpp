@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/random.h"
-#include "store/sequence_set.h"
-#include "store/sorted_table.h"
+#include "raft/core/random.h"
+#include "raftd/store/sequence_set.h"
+#include "raftd/store/sorted_table.h"
 
 namespace raft::store::tree_test {
 namespace {

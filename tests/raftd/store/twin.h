@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "store/requests.h"
-#include "store/responses.h"
+#include "raftd/store/requests.h"
+#include "raftd/store/responses.h"
 
 namespace raft::store {
 

@@ -1,12 +1,12 @@
 // A watch is told of each change once, in order, whatever happens in between.
 
-#include "store/watches.h"
+#include "raftd/store/watches.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
-#include "store/client.h"
+#include "raftd/store/client.h"
 
 namespace raft::store {
 namespace {

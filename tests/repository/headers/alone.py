@@ -9,7 +9,7 @@ and the two can be tested in one file. So the headers are strung into as few suc
 can be: the smallest number is found by a matching (Dilworth 1950, Fulkerson 1956).
 
 The standard library is read once and stands before each of them, since
-tests/house/standard_headers.py looks whether a header includes what it uses of that.
+tests/repository/standard_headers.py looks whether a header includes what it uses of that.
 """
 
 import os

@@ -16,7 +16,7 @@ from install import HERE, NODE_MODULES, install_actionlint
 SUFFIXES = {".c": "c++", ".cpp": "c++", ".h": "c++", ".hpp": "c++", ".py": "python", ".sh": "shell",
             ".js": "javascript", ".mjs": "javascript", ".cjs": "javascript"}
 SHEBANGS = {rb"python[\d.]*": "python", rb"(ba|da)?sh": "shell"}
-TEST_INFRASTRUCTURE = ("tests/lint/", "tests/runner/")
+TEST_INFRASTRUCTURE = ("tests/repository/lint/", "tests/repository/runner/")
 TSC_ERROR = re.compile(r"^(?:(?P<file>.+?)\(\d+,\d+\): )?error TS.*(?:\n .*)*", re.MULTILINE)
 
 # A job returns its findings, or "" if there are none.
@@ -91,7 +91,7 @@ class Check:
 
 CHECKS = (
     Check("clang-format", "c++", linter("clang-format-19", "--dry-run", "--Werror",
-                                        f"--style=file:{HERE.parents[1] / '.clang-format'}")),
+                                        f"--style=file:{HERE.parents[2] / '.clang-format'}")),
     Check("clang-tidy", "c++", clang_tidy.jobs),
     Check("flake8", "python", linter(sys.executable, "-m", "flake8", "--isolated", "--jobs=1",
                                      "--max-line-length=100")),

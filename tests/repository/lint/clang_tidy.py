@@ -23,7 +23,7 @@ import cache
 from commands import LintError, failure, output, run
 
 TOOL = "clang-tidy-22"
-CONFIG = Path(__file__).resolve().parents[2] / ".clang-tidy"
+CONFIG = Path(__file__).resolve().parents[3] / ".clang-tidy"
 DIAGNOSTIC = re.compile(r"^(?=\S.*:\d+:\d+: (?:warning|error): )", re.MULTILINE)
 ENTRY_POINT = re.compile(rb"int (main|LLVMFuzzerTestOneInput)\(")
 COMPILE_ERROR = "[clang-diagnostic-error]"

@@ -59,7 +59,7 @@ def install_debian_packages() -> None:
                         f"  apt-get {' '.join(install)}")
     print("Installing Debian packages:", *missing, flush=True)
     apt_get = [*sudo, "env", "DEBIAN_FRONTEND=noninteractive", "LC_ALL=C", "apt-get"]
-    checkout = os.open(HERE.parents[1], os.O_RDONLY)
+    checkout = os.open(HERE.parents[2], os.O_RDONLY)
     try:
         fcntl.flock(checkout, fcntl.LOCK_EX)  # ./learn holds this lock while it runs apt-get
         update_and_install(apt_get, install)
@@ -82,7 +82,7 @@ def install_actionlint() -> Path:
     """Returns the program. Debian has no package of it, so it comes from conda-forge."""
     if found := shutil.which("actionlint"):
         return Path(found)
-    prefix = HERE.parents[1] / f"build/tools/actionlint-{ACTIONLINT_VERSION}"
+    prefix = HERE.parents[2] / f"build/tools/actionlint-{ACTIONLINT_VERSION}"
     if not (prefix / "complete").exists():
         if not shutil.which("micromamba"):
             raise Skipped("actionlint is not on PATH, and neither is micromamba, which would "

@@ -23,7 +23,7 @@ from commands import LintError, Skipped, failure, run
 from install import HERE, install_debian_packages, install_npm_packages
 from new_files import new_files
 
-ROOT = HERE.parents[1]
+ROOT = HERE.parents[2]
 BASELINE = "8a6770fb"
 
 
@@ -60,7 +60,7 @@ def self_test() -> bool:
 
 
 def parse_arguments(arguments: Sequence[str], root: Path) -> argparse.Namespace:
-    parser = argparse.ArgumentParser(prog="tests/lint/run", description=__doc__,
+    parser = argparse.ArgumentParser(prog="tests/repository/lint/run", description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("files", nargs="*", type=Path, metavar="FILE",
                         help="check only these files (default: all new files, then the self-test)")
@@ -93,7 +93,7 @@ def main(arguments: Sequence[str], root: Path = ROOT, baseline: str = BASELINE) 
                             [ANALYZER] if options.analyzer else CHECKS)
         return 0 if (requested or options.analyzer or self_test()) and clean else 1
     except LintError as error:
-        print(f"tests/lint/run: {error}", file=sys.stderr)
+        print(f"tests/repository/lint/run: {error}", file=sys.stderr)
         return 1
     except KeyboardInterrupt:
         return 130

@@ -38,7 +38,7 @@ BAD = {
     "code/unused.js": ("eslint", "const unused = 1;\n"),
     "tests/unused.test.mjs": ("eslint", "const unused = 1;\n"),
     "tools/untyped.py": ("mypy", UNTYPED_PYTHON),
-    "tests/runner/untyped.py": ("mypy", UNTYPED_PYTHON),
+    "tests/repository/runner/untyped.py": ("mypy", UNTYPED_PYTHON),
     "code/mistyped.js": ("tsc", MISTYPED_JS),
 }
 # These break the rules too, but exist at the baseline.
@@ -58,7 +58,7 @@ CLEAN = {
     "tools/clean.sh": "#!/bin/sh\n. ./old.sh\n",
     "code/clean.js": "import { count } from './old.js';\n\nexport const next = count + 1;\n",
     "tests/untyped.py": UNTYPED_PYTHON,
-    "tests/runner/untyped_test.py": UNTYPED_PYTHON,
+    "tests/repository/runner/untyped_test.py": UNTYPED_PYTHON,
     "tests/mistyped.test.mjs": MISTYPED_JS,
 }
 WORKFLOW = "on: push\njobs:\n  test:\n    runs-on: ubuntu-24.04\n    steps:\n      - {}\n"
@@ -353,9 +353,9 @@ class Apt(unittest.TestCase):
         def libraries(text):
             return dict(re.findall(r"([\w+.-]+):<(.+?)>", text))
 
-        known = libraries((lint.ROOT / "code/learn/packages.sh").read_text(encoding="utf-8"))
-        areas = tomllib.loads((lint.ROOT / "tests/runner/tiers.toml").read_text(encoding="utf-8"))
-        script = ('. code/learn/packages.sh && . code/learn/test_packages.sh && '
+        known = libraries((lint.ROOT / "code/tools/learn/packages.sh").read_text(encoding="utf-8"))
+        areas = tomllib.loads((lint.ROOT / "tests/repository/runner/tiers.toml").read_text(encoding="utf-8"))
+        script = ('. code/tools/learn/packages.sh && . code/tools/learn/test_packages.sh && '
                   'packages_for_tests "$@"')
         needs = areas["lint"]["needs"]
         provided = libraries(output(["bash", "-c", script, "-", *needs], lint.ROOT))

@@ -23,7 +23,7 @@ get_property(commands GLOBAL PROPERTY RAFT_CTEST_COMMANDS)
 file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/labels.cmake "${commands}")
 set_property(DIRECTORY PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/labels.cmake)
 
-include(${PROJECT_SOURCE_DIR}/code/cmake/targets_below.cmake)
+include(${PROJECT_SOURCE_DIR}/code/tools/cmake/targets_below.cmake)
 targets_below(targets ${PROJECT_SOURCE_DIR})
 foreach(area ${RAFT_PRESET_AREAS})
   add_custom_target(programs-${area})

@@ -17,7 +17,7 @@ function(areas_in_preset result name) # areas_in_preset(RESULT TEST_OR_TARGET AR
     elseif(NOT area IN_LIST RAFT_AREAS)
       list(JOIN RAFT_AREAS " " known)
       message(FATAL_ERROR "${name} cannot be in the area '${area}'. Add that area to "
-        "tests/runner/tiers.toml, or use one of these: ${known}")
+        "tests/repository/runner/tiers.toml, or use one of these: ${known}")
     endif()
   endforeach()
   if(NOT areas AND NOT name MATCHES "${RAFT_OMITTED}")

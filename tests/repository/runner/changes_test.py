@@ -17,7 +17,7 @@ import rotation
 from tiers import Table, UsageError
 
 HERE = Path(__file__).resolve().parent
-ROOT = HERE.parents[1]
+ROOT = HERE.parents[2]
 TABLE, ROWS = Table.load(HERE / "tiers.toml"), changes.load(HERE / "changes.toml")
 
 
@@ -111,15 +111,15 @@ class Clone(unittest.TestCase):
         areas = report().splitlines()[-1]
         write("chapters/02-election/chapter.md", "diagrams/02-election/split-vote.svg",
               "exercises/02-election/10-two-leaders/solution/raft.h.diff",
-              "docs/reference/plain/raft.dox", "tests/chapters/edits.toml",
-              "tests/house/plain_versions.txt")
+              "docs/reference/plain/raft.dox", "tests/tools/verify/edits.toml",
+              "tests/book/plain_versions.txt")
         self.assertEqual(report().splitlines()[-1], areas)
 
     def test_github_runs_every_group_that_the_change_needs_and_ci_run_one_of_them(self) -> None:
-        shutil.copytree(HERE, "tests/runner")
+        shutil.copytree(HERE, "tests/repository/runner")
         shutil.copytree(ROOT / ".ci", ".ci")
         commit()
-        write("tests/service/patroni_test.py", "tests/headers/new.cpp")
+        write("tests/raftd/service/patroni_test.py", "tests/repository/headers/new.cpp")
         commit()
         output = subprocess.check_output([".ci/groups"], encoding="utf-8", env={
             "PATH": os.environ["PATH"], "RAFT_CI_BASE": "HEAD~"})
@@ -180,16 +180,16 @@ class RealTable(unittest.TestCase):
 
     def test_a_file_selects_the_area_that_runs_it(self) -> None:
         for file, area in (("chapters/04-safety/demo.cpp", "mine"),
-                           ("code/cli/chapter_of.sh", "mine"), ("code/plain/cluster/ask", "zsh"),
-                           ("code/plain_host/steps.h", "pipe-long"),
+                           ("code/tools/cli/chapter_of.sh", "mine"), ("code/plain/cluster/ask", "zsh"),
+                           ("code/sim/plain_host/steps.h", "pipe-long"),
                            ("exercises/own-raft/starter/raft.go", "go"),
                            ("docs/_refresh/refresh.py", "authoring")):
             self.assertIn(area, changes.areas_of(ROWS, file), file)
 
     def test_the_protocol_and_storage_select_the_long_simulations(self) -> None:
         """They are whatever the complete node, its server and its messages' encoding consist of."""
-        folders = included_folders("availability/available_node.h", "server/server.h",
-                                   "wire/datagram.h")
+        folders = included_folders("raft/availability/available_node.h", "raft/server/server.h",
+                                   "raft/wire/datagram.h")
         self.assertLessEqual({"election", "safety", "storage"}, folders)
         for file in (file for folder in folders for file in ROOT.glob(f"code/{folder}/**/*")):
             if file.suffix in (".h", ".cpp"):

@@ -19,7 +19,7 @@ def read_labels(build: Path) -> dict[str, set[str]]:
                            for label in entry["value"]} for test in json.loads(listing)["tests"]}
 
 
-AREAS, LABELS = Table.load(HERE / "tiers.toml").areas, read_labels(HERE.parents[1] / "build")
+AREAS, LABELS = Table.load(HERE / "tiers.toml").areas, read_labels(HERE.parents[2] / "build")
 
 
 class Labels(unittest.TestCase):

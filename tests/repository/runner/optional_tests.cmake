@@ -34,7 +34,7 @@ function(add_raftd_test name script)
   endif()
   set(launcher "")
   if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=(address|thread)")
-    set(launcher ${PROJECT_SOURCE_DIR}/tests/service/sanitized.sh)
+    set(launcher ${PROJECT_SOURCE_DIR}/tests/raftd/service/sanitized.sh)
   endif()
   add_test_unless("${reason}" ${name} ${launcher}
     ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} $<TARGET_FILE:raftd> ${ARGN})

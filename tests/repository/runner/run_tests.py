@@ -31,7 +31,7 @@ from results import Outcome, Result
 from steps import Step, steps_of
 from tiers import Table, UsageError
 
-TABLE = Path("tests/runner/tiers.toml")
+TABLE = Path("tests/repository/runner/tiers.toml")
 CHANGES = TABLE.with_name("changes.toml")
 # `learn` passes the path as seen from the user's directory. Tests must not inherit it.
 LOGS = Path(os.environ.pop("RAFT_LOGS", "build/logs"))

@@ -17,10 +17,10 @@ HERE = Path(__file__).resolve().parent
 
 def copy_sample(root: Path) -> None:
     shutil.copytree(HERE / "sample", root, dirs_exist_ok=True)
-    shutil.copytree(HERE, root / "tests/runner")
-    shutil.copy(HERE / "sample/tiers.toml", root / "tests/runner")
-    shutil.copytree(HERE.parents[1] / ".ci", root / ".ci")
-    shutil.copytree(HERE.parents[1] / "code/cmake", root / "code/cmake")
+    shutil.copytree(HERE, root / "tests/repository/runner")
+    shutil.copy(HERE / "sample/tiers.toml", root / "tests/repository/runner")
+    shutil.copytree(HERE.parents[2] / ".ci", root / ".ci")
+    shutil.copytree(HERE.parents[2] / "code/tools/cmake", root / "code/tools/cmake")
 
 
 def replace(file: Path, old: str, new: str) -> None:
@@ -40,7 +40,7 @@ class SampleProject(unittest.TestCase):
                        stdout=subprocess.DEVNULL)
 
     def setUp(self) -> None:
-        self.table = Path(shutil.copy(HERE / "sample/tiers.toml", self.root / "tests/runner"))
+        self.table = Path(shutil.copy(HERE / "sample/tiers.toml", self.root / "tests/repository/runner"))
         self.lists = Path(shutil.copy(HERE / "sample/CMakeLists.txt", self.root))
 
     def runner(self, *arguments: str) -> subprocess.CompletedProcess[str]:

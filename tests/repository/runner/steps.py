@@ -95,6 +95,6 @@ def run_tests(area: Area, tested: set[str]) -> list[Result]:
     selected = {test.name for test in tests if area.name in test.labels}
     if not selected:
         return [Result(area.name, Outcome.FAILED, "This area has no test. Register one with "
-                       f"AREAS {area.name}, or remove the area from tests/runner/tiers.toml.")]
+                       f"AREAS {area.name}, or remove the area from tests/repository/runner/tiers.toml.")]
     selected -= {test.name for test in tests if tested.intersection(test.labels)}
     return ctest.run(area.preset, tests, selected) if selected else []

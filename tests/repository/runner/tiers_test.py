@@ -71,7 +71,7 @@ class RealTable(unittest.TestCase):
     table = Table.load(HERE / "tiers.toml")
 
     def test_learn_can_install_every_need(self) -> None:
-        learn = (HERE.parents[1] / "code/learn/test_packages.sh").read_text(encoding="utf-8")
+        learn = (HERE.parents[2] / "code/tools/learn/test_packages.sh").read_text(encoding="utf-8")
         function = learn.partition("packages_for_need() {")[2].partition("esac")[0]
         known = " ".join(re.findall(r"^ +([a-z |-]+)\)", function, re.MULTILINE)).split()
         for area in self.table.select(["--all"]):

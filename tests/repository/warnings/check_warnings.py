@@ -1,6 +1,6 @@
 """Fails if the compiler warned about any object that has been built (see record-warnings.sh).
 
-    python3 tests/warnings/check_warnings.py BUILD_DIRECTORY
+    python3 tests/repository/warnings/check_warnings.py BUILD_DIRECTORY
 """
 
 import json

@@ -1,6 +1,6 @@
 // Replication without consensus works on a good day, and fails on every other.
 
-#include "background/naive_replication.h"
+#include "sim/background/naive_replication.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/digest.h"
+#include "raft/core/digest.h"
 
 namespace raft::naive_replication_test {
 namespace {

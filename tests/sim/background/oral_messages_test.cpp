@@ -1,6 +1,6 @@
 // The Byzantine generals: four can cope with one traitor, three cannot.
 
-#include "background/oral_messages.h"
+#include "sim/background/oral_messages.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "bugs/bugs.h"
+#include "sim/bugs/bugs.h"
 
 #include <gmock/gmock.h>
 
@@ -6,15 +6,15 @@
 #include <fstream>
 #include <sstream>
 
-#include "bugs/each_bug.h"
-#include "campaign/draw.h"
-#include "scenario/scenario_run.h"
+#include "sim/bugs/each_bug.h"
+#include "sim/campaign/draw.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft {
 namespace {
 
 std::filesystem::path in_tests(const Bug& bug) {
-  return std::filesystem::path(RAFT_SOURCE_DIR) / "tests" / "bugs" / (bug.name + ".raft");
+  return std::filesystem::path(RAFT_SOURCE_DIR) / "tests/sim/bugs" / (bug.name + ".raft");
 }
 
 std::string text_in(const std::filesystem::path& file) {
@@ -87,7 +87,7 @@ TEST(Bugs, each_bug_takes_the_place_of_something) {
 TEST(Bugs, each_bug_is_in_the_header_that_its_card_names) {
   for (const Bug& bug : all_bugs()) {
     const auto header =
-        text_in(std::filesystem::path(RAFT_SOURCE_DIR) / "code" / "bugs" / (bug.group + ".h"));
+        text_in(std::filesystem::path(RAFT_SOURCE_DIR) / "code/sim/bugs" / (bug.group + ".h"));
     for (const std::string& part : bug.parts) {
       EXPECT_THAT(header, testing::HasSubstr("struct " + part + " : ")) << bug.name;
     }

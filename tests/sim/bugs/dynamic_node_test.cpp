@@ -8,14 +8,14 @@
 #include <type_traits>
 #include <vector>
 
-#include "availability/available_node.h"
-#include "bugs/bugs.h"
-#include "bugs/compaction.h"
-#include "bugs/mutant.h"
-#include "campaign/draw.h"
-#include "scenario/scenario_run.h"
-#include "simulation/dynamic_host.h"
-#include "trace/json_lines.h"
+#include "analysis/trace/json_lines.h"
+#include "raft/availability/available_node.h"
+#include "sim/bugs/bugs.h"
+#include "sim/bugs/compaction.h"
+#include "sim/bugs/mutant.h"
+#include "sim/campaign/draw.h"
+#include "sim/scenario/scenario_run.h"
+#include "sim/simulation/dynamic_host.h"
 
 namespace raft::dynamic_node_test {
 namespace {

@@ -8,7 +8,7 @@
 #include <ostream>
 #include <string>
 
-#include "bugs/bugs.h"
+#include "sim/bugs/bugs.h"
 
 namespace raft {
 

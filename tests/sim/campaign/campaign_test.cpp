@@ -2,7 +2,7 @@
 /// Many runs, shared by threads, come to the same as one after the other; and a rule that is
 /// missing is noticed.
 
-#include "campaign/campaign.h"
+#include "sim/campaign/campaign.h"
 
 #include <gmock/gmock.h>
 
@@ -99,7 +99,7 @@ TEST_P(WithoutAPart, a_demand_of_liveness_is_not_met_within_the_stated_number_of
 }
 
 // The others are there for days that a campaign seldom draws. Their scenarios show what each is for
-// (tests/simulation/liveness_test.cpp).
+// (tests/sim/simulation/liveness_test.cpp).
 INSTANTIATE_TEST_SUITE_P(Campaign, WithoutAPart,
                          testing::Values(Silence{"PreVote", "Steady Leadership", 20},
                                          Silence{"Stickiness", "Steady Leadership", 50}),

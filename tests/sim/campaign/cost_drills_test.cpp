@@ -1,7 +1,7 @@
 /// @file
 /// A drill expects nothing if its preconditions fail, so check that each one reaches its `expect`.
 
-#include "campaign/cost_drills.h"
+#include "sim/campaign/cost_drills.h"
 
 #include <gmock/gmock.h>
 

@@ -1,17 +1,17 @@
 /// @file
 /// A seed is a run, and a run is a scenario.
 
-#include "campaign/draw.h"
+#include "sim/campaign/draw.h"
 
 #include <gmock/gmock.h>
 
 #include <algorithm>
 
-#include "campaign/background_fault.h"
-#include "campaign/trouble.h"
-#include "core/digest.h"
-#include "scenario/scenario_run.h"
-#include "text/lines.h"
+#include "analysis/text/lines.h"
+#include "raft/core/digest.h"
+#include "sim/campaign/background_fault.h"
+#include "sim/campaign/trouble.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft::draw_test {
 namespace {

@@ -1,15 +1,15 @@
 /// @file
 /// A drill demands nothing where its events do not come about. So it must be seen that they do.
 
-#include "campaign/drills.h"
+#include "sim/campaign/drills.h"
 
 #include <gmock/gmock.h>
 
 #include <string>
 
-#include "campaign/rest.h"
-#include "scenario/scenario_run.h"
-#include "text/lines.h"
+#include "analysis/text/lines.h"
+#include "sim/campaign/rest.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft::drills_test {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "campaign/draw.h"
+#include "sim/campaign/draw.h"
 
 namespace raft::drawn_reads_test {
 namespace {

@@ -1,8 +1,8 @@
-#include "campaign/script.h"
+#include "sim/campaign/script.h"
 
 #include <gmock/gmock.h>
 
-#include "simulation/catalogue.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft::script_test {
 namespace {

@@ -1,13 +1,13 @@
 /// @file
 /// What is left of a failing run fails still, and the complete node passes it.
 
-#include "campaign/shorten.h"
+#include "sim/campaign/shorten.h"
 
 #include <gmock/gmock.h>
 
-#include "campaign/campaign.h"
-#include "scenario/scenario_run.h"
-#include "text/lines.h"
+#include "analysis/text/lines.h"
+#include "sim/campaign/campaign.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft::shorten_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "explorer/counterexample.h"
+#include "sim/explorer/counterexample.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "explorer/spaces.h"
+#include "sim/explorer/spaces.h"
 
 namespace raft {
 namespace {

@@ -1,8 +1,8 @@
-#include "explorer/fingerprint.h"
+#include "sim/explorer/fingerprint.h"
 
 #include <gtest/gtest.h>
 
-#include "explorer/spaces.h"
+#include "sim/explorer/spaces.h"
 
 namespace raft {
 namespace {

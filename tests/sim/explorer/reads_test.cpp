@@ -6,8 +6,8 @@
 
 #include <string>
 
-#include "bugs/bugs.h"
-#include "explorer/spaces.h"
+#include "sim/bugs/bugs.h"
+#include "sim/explorer/spaces.h"
 
 namespace raft::reads_test {
 namespace {

@@ -1,9 +1,9 @@
-#include "explorer/search.h"
+#include "sim/explorer/search.h"
 
 #include <gtest/gtest.h>
 
-#include "explorer/spaces.h"
-#include "explorer/world.h"
+#include "sim/explorer/spaces.h"
+#include "sim/explorer/world.h"
 
 namespace raft {
 namespace {

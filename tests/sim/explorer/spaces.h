@@ -14,12 +14,12 @@
 #include <utility>
 #include <vector>
 
-#include "explorer/beginning.h"
-#include "explorer/counterexample.h"
-#include "explorer/fingerprint.h"
-#include "explorer/search.h"
-#include "rendering/words.h"
-#include "scenario/scenario_run.h"
+#include "analysis/rendering/words.h"
+#include "sim/explorer/beginning.h"
+#include "sim/explorer/counterexample.h"
+#include "sim/explorer/fingerprint.h"
+#include "sim/explorer/search.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft {
 
@@ -64,7 +64,7 @@ inline std::string found(const std::string& text, const Bounds& bounds) {
 }
 
 inline std::string file(const std::string& name) {
-  std::ifstream in(std::string(RAFT_SOURCE_DIR) + "/tests/explorer/" + name);
+  std::ifstream in(std::string(RAFT_SOURCE_DIR) + "/tests/sim/explorer/" + name);
   std::ostringstream text;
   text << in.rdbuf();
   EXPECT_FALSE(text.str().empty()) << name;

@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
-#include "bugs/bugs.h"
-#include "explorer/spaces.h"
-#include "explorer/whole_actor.h"
+#include "sim/bugs/bugs.h"
+#include "sim/explorer/spaces.h"
+#include "sim/explorer/whole_actor.h"
 
 namespace raft {
 namespace {

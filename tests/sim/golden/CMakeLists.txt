@@ -7,5 +7,5 @@ foreach(scenario ${scenarios})
   add_test(NAME golden.${name} COMMAND ${golden} ${scenario})
 endforeach()
 add_test(NAME golden.every_kind
-  COMMAND ${golden} ${PROJECT_SOURCE_DIR}/tests/trace/every_kind.jsonl)
+  COMMAND ${golden} ${PROJECT_SOURCE_DIR}/tests/analysis/trace/every_kind.jsonl)
 add_test(NAME golden.all_have_a_scenario COMMAND ${golden} --names)

@@ -18,10 +18,10 @@ import subprocess
 import sys
 import tempfile
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-GOLDEN = ROOT / "tests/golden"
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+GOLDEN = ROOT / "tests/sim/golden"
 FINGERPRINTS = GOLDEN / "fingerprints.txt"
-EVERY_KIND = ROOT / "tests/trace/every_kind.jsonl"
+EVERY_KIND = ROOT / "tests/analysis/trace/every_kind.jsonl"
 OUTPUTS = {"transcript": ".txt", "trace": ".jsonl"}  # in the order of their fingerprints
 MAX_DIFF_LINES = 60
 
@@ -139,7 +139,7 @@ def naming_problems(scenarios: list[pathlib.Path]) -> list[str]:
                  for file in sorted(GOLDEN.glob("*/*"))
                  if file.suffix in (".txt", ".svg") and name_of(file) not in names]
     chapters = {scenario.parent.name for scenario in scenarios if scenario.parent.name[0].isdigit()}
-    problems += [f"tests/golden/{chapter}/ must have exactly one transcript. See golden.py --help."
+    problems += [f"tests/sim/golden/{chapter}/ must have exactly one transcript. See golden.py --help."
                  for chapter in sorted(chapters) if len(list(GOLDEN.glob(f"{chapter}/*.txt"))) != 1]
     return problems
 
@@ -173,7 +173,7 @@ def main() -> int:
     if args.update:
         write_fingerprints(checker.fingerprints)
     elif changed:
-        command = ["tests/golden/golden.py", "--raft", str(args.raft), "--update", *changed]
+        command = ["tests/sim/golden/golden.py", "--raft", str(args.raft), "--update", *changed]
         print(f"\nIf the change is intended, run: {shlex.join(command)}")
         return 1
     return 0

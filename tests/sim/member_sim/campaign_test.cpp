@@ -1,4 +1,4 @@
-#include "member_sim/campaign.h"
+#include "sim/member_sim/campaign.h"
 
 #include <gtest/gtest.h>
 
@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <string>
 
-#include "rendering/annotated.h"
-#include "trace/json_lines.h"
+#include "analysis/rendering/annotated.h"
+#include "analysis/trace/json_lines.h"
 
 namespace raft::member_sim {
 namespace {

@@ -1,6 +1,6 @@
 // The known bugs reach only one of these checks, so they get faulty changes directly.
 
-#include "member_sim/change_ledger.h"
+#include "sim/member_sim/change_ledger.h"
 
 #include <gtest/gtest.h>
 

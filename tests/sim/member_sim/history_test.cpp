@@ -1,6 +1,6 @@
 // No known bug reaches these checks, so they get a faulty log directly.
 
-#include "member_sim/history.h"
+#include "sim/member_sim/history.h"
 
 #include <gtest/gtest.h>
 
@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "store/encoding.h"
+#include "raftd/store/encoding.h"
 
 namespace raft::member_sim {
 namespace {

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "member_sim/campaign.h"
+#include "sim/member_sim/campaign.h"
 
 namespace raft::member_sim {
 namespace {

@@ -25,17 +25,12 @@ add_test(NAME plain.rewriter COMMAND ${REWRITER_TEST} Rewriting)
 add_area_test(NAME plain.rewriter_gcov COMMAND ${REWRITER_TEST} AgainstGcov AREAS mine)
 add_area_test(NAME plain.rewriter_awks COMMAND ${REWRITER_TEST} OtherAwks AREAS mine)
 test_program(function-diff-tests raft-core function_diff_test.cpp
-  ../../code/cli/mine/function_diff.cpp ../../code/cli/mine/source_statements.cpp AREAS mine)
+  ../../../code/tools/cli/mine/function_diff.cpp ../../../code/tools/cli/mine/source_statements.cpp AREAS mine)
 add_area_test(NAME plain.function_diff COMMAND function-diff-tests --gtest_brief=1 AREAS mine)
 add_area_test(NAME plain.fuzzer
   COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/fuzzer_test.py -v AREAS plain-short)
 
 # Readers compile these with one g++ command. The targets put them in front of the linter.
-chapter_versions(2 5 versions)
-foreach(version ${versions} paxos testing)
-  add_executable(plain-${version} EXCLUDE_FROM_ALL
-    ${PROJECT_SOURCE_DIR}/code/plain/${version}/main.cpp)
-endforeach()
 add_library(plain-print-recording OBJECT EXCLUDE_FROM_ALL rewriter/print_recording.cpp)
 target_link_libraries(plain-print-recording PRIVATE raft-core)
 add_executable(plain-experiments EXCLUDE_FROM_ALL

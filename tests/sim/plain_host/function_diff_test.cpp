@@ -1,7 +1,7 @@
 /// @file
 /// Which of a reader's lines --mine names as different from the book's.
 
-#include "cli/mine/function_diff.h"
+#include "tools/cli/mine/function_diff.h"
 
 #include <gmock/gmock.h>
 

@@ -8,7 +8,7 @@ import subprocess
 import tempfile
 import unittest
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+ROOT = pathlib.Path(__file__).resolve().parents[3]
 CHAPTER = (ROOT / "chapters/14-testing/chapter.md").read_text(encoding="utf-8")
 COMPILE = ["g++", "-std=c++20", "-Wall", "-Wextra", "-Werror", "-D_GLIBCXX_ASSERTIONS"]
 

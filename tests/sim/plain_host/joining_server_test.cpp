@@ -14,10 +14,10 @@
 #include <utility>
 #include <vector>
 
-#include "plain_host/plain_host.h"
-#include "plain_host/switchable/performance.h"
-#include "scenario/scenario_run.h"
-#include "simulation/catalogue.h"
+#include "sim/plain_host/plain_host.h"
+#include "sim/plain_host/switchable/performance.h"
+#include "sim/scenario/scenario_run.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft::joining_server_test {
 namespace {

@@ -8,7 +8,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-SOURCE = Path(__file__).resolve().parents[2] / "code/plain/paxos/main.cpp"
+SOURCE = Path(__file__).resolve().parents[3] / "code/plain/paxos/main.cpp"
 MARKED = re.compile(r"^(.*;) *// rule: (\S+)$", re.MULTILINE)
 # One compilation serves every case: a marked line is skipped if WITHOUT names it, and BALLOTS
 # bounds the search.

@@ -4,7 +4,7 @@
 function(include_pipelined_plain_raft target)
   set(source ${PROJECT_SOURCE_DIR}/code/plain/membership/raft.h)
   set(diff ${PROJECT_SOURCE_DIR}/exercises/own-raft/pipelining.diff)
-  # code/plain_host/switchable.cmake lists the source already, and Ninja rejects a duplicate.
+  # code/sim/plain_host/switchable.cmake lists the source already, and Ninja rejects a duplicate.
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${diff})
   file(READ ${source} text)
   file(READ ${diff} rest)

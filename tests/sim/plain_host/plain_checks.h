@@ -12,11 +12,11 @@
 #include <string_view>
 
 #include "battery.h"
-#include "campaign/campaign.h"
-#include "explorer/beginning.h"
-#include "explorer/search.h"
-#include "scenario/scenario_run.h"
-#include "simulation/catalogue.h"
+#include "sim/campaign/campaign.h"
+#include "sim/explorer/beginning.h"
+#include "sim/explorer/search.h"
+#include "sim/scenario/scenario_run.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft::plain_raft_test {
 

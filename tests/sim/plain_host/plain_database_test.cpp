@@ -4,9 +4,9 @@
 
 #include <string>
 
-#include "campaign/draw.h"
 #include "plain_checks.h"
-#include "plain_host/database.h"
+#include "sim/campaign/draw.h"
+#include "sim/plain_host/database.h"
 
 namespace raft::plain_raft_test {
 namespace {
@@ -82,7 +82,7 @@ TEST(PlainDatabase, the_model_checker_finds_a_missing_sync_and_a_stale_read) {
 TEST(PlainDatabase, a_confirmation_from_before_a_restart_confirms_no_read) {
   for (const char* name : {"clients", "availability"}) {
     const ScenarioRun run =
-        run_file("tests/plain_host/confirmation-from-before-a-restart.raft", version(name));
+        run_file("tests/sim/plain_host/confirmation-from-before-a-restart.raft", version(name));
     EXPECT_TRUE(run.passed()) << run.failures().front().text();
   }
 }

@@ -1,6 +1,6 @@
 /// @file
 /// The exact cost of a lost request with pipelining, and the shortcuts that replace scans of the
-/// log. tests/chapters/ has the other faults that break no invariant.
+/// log. code/tools/verify/ has the other faults that break no invariant.
 
 #include <gtest/gtest.h>
 
@@ -10,12 +10,12 @@
 #include <type_traits>
 
 #include "pipelined_raft.h"
-#include "plain_host/switchable/availability.h"
-#include "plain_host/switchable/clients.h"
-#include "plain_host/switchable/compaction.h"
-#include "plain_host/switchable/membership.h"
-#include "plain_host/switchable/performance.h"
 #include "plain_network.h"
+#include "sim/plain_host/switchable/availability.h"
+#include "sim/plain_host/switchable/clients.h"
+#include "sim/plain_host/switchable/compaction.h"
+#include "sim/plain_host/switchable/membership.h"
+#include "sim/plain_host/switchable/performance.h"
 
 namespace raft::plain_faults_test {
 namespace {

@@ -7,10 +7,10 @@
 #include <cstddef>
 #include <string>
 
-#include "clients/sessions.h"
-#include "core/random.h"
-#include "plain_host/switchable/availability.h"
-#include "simulation/driver.h"
+#include "raft/clients/sessions.h"
+#include "raft/core/random.h"
+#include "sim/plain_host/switchable/availability.h"
+#include "sim/simulation/driver.h"
 
 namespace raft::plain_files_test {
 namespace {

@@ -9,8 +9,8 @@
 #include <variant>
 
 #include "plain_checks.h"
-#include "plain_host/database_version.h"
-#include "plain_host/switchable/performance.h"
+#include "sim/plain_host/database_version.h"
+#include "sim/plain_host/switchable/performance.h"
 
 namespace raft::plain_performance_test {
 namespace {

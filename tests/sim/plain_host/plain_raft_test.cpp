@@ -6,7 +6,7 @@
 
 #include "pipelined_raft.h"
 #include "plain_checks.h"
-#include "plain_host/plain_host.h"
+#include "sim/plain_host/plain_host.h"
 
 namespace raft::plain_raft_test {
 namespace {
@@ -52,7 +52,7 @@ TEST(PlainRaft, chapter_5_with_pipelining_passes_levels_1_to_15) {
 
 TEST(PlainRaft, pipelining_resends_from_the_match_index_after_a_rejection) {
   const NodeType node = own_node_type(make_pipelined);
-  const ScenarioRun run = run_file("tests/plain_host/lost-request-during-repair.raft", node);
+  const ScenarioRun run = run_file("tests/sim/plain_host/lost-request-during-repair.raft", node);
   EXPECT_TRUE(run.passed()) << run.failures().front().text();
 }
 

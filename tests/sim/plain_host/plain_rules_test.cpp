@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "invariants/rules.h"
+#include "analysis/invariants/rules.h"
 #include "plain_checks.h"
 
 namespace raft::plain_raft_test {
@@ -47,7 +47,7 @@ constexpr std::array marked_rules = {
     MarkedRule{"skip-duplicate", "linearizability", "21-once/03-another-leader-answers"},
     MarkedRule{"skip-old", "linearizability", "21-once/05-an-old-copy-comes-late"},
     MarkedRule{"new-round-per-read", "linearizability",
-               "tests/plain_host/rules/verify-before-read"},
+               "tests/sim/plain_host/rules/verify-before-read"},
     MarkedRule{"verify-before-read", "linearizability"},
     MarkedRule{"commit-before-read", "linearizability"},
     MarkedRule{"pre-vote", "Steady Leadership"},
@@ -57,7 +57,7 @@ constexpr std::array marked_rules = {
 
 std::string violation_in(const MarkedRule& rule, const NodeType& node) {
   std::string path(rule.scenario);
-  if (path.empty()) path = "tests/plain_host/rules/" + std::string(rule.name);
+  if (path.empty()) path = "tests/sim/plain_host/rules/" + std::string(rule.name);
   if (path[0] <= '9') path = std::string(level_directory) + "/" + path;
   const ScenarioRun run = run_file(path + ".raft", node);
   if (run.stage().violation()) return run.stage().violation()->invariant;

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "../../chapters/11-store/local_cluster.h"
-#include "plain_host/switchable/availability.h"
+#include "../../../chapters/11-store/local_cluster.h"
+#include "sim/plain_host/switchable/availability.h"
 
 namespace raft::chapter_11 {
 namespace {

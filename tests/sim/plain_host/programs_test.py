@@ -7,7 +7,7 @@ import subprocess
 import tempfile
 import unittest
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+ROOT = pathlib.Path(__file__).resolve().parents[3]
 PLAIN = ROOT / "code" / "plain"
 
 # Replaces a driver's main(). No server takes a step between its two restarts.

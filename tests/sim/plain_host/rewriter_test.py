@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The rewriter (code/plain_host/rewriter/): its marks must agree with gcov on the original code."""
+"""The rewriter (code/sim/plain_host/rewriter/): its marks must agree with gcov on the original code."""
 
 import os
 import re
@@ -10,15 +10,15 @@ import tempfile
 import unittest
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[2] / "docs/_ext"))
+sys.path.append(str(Path(__file__).resolve().parents[3] / "docs/_ext"))
 
 from plain_source import CHAPTER_VERSIONS  # noqa: E402
 
 FIXTURES = Path(__file__).resolve().parent / "rewriter"
-CODE = FIXTURES.parents[2] / "code"
+CODE = FIXTURES.parents[3] / "code"
 STYLES = (FIXTURES / "styles.txt").read_text(encoding="utf-8")
-RECORDER = [FIXTURES / "print_recording.cpp", "trace/code_path.cpp", "rendering/code_listing.cpp",
-            "text/lines.cpp", "text/readable.cpp"]
+RECORDER = [FIXTURES / "print_recording.cpp", "analysis/trace/code_path.cpp", "analysis/rendering/code_listing.cpp",
+            "analysis/text/lines.cpp", "analysis/text/readable.cpp"]
 MACROS = """#define BOTH a(); \\
   b()
 #define ALIAS BOTH

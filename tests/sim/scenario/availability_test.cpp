@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "scenario/running.h"
+#include "sim/scenario/running.h"
 
 namespace raft::scenario_availability_test {
 namespace {

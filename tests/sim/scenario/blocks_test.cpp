@@ -1,10 +1,10 @@
-#include "scenario/blocks.h"
+#include "sim/scenario/blocks.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "scenario/scenario_run.h"
-#include "trace/json_lines.h"
+#include "analysis/trace/json_lines.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft::blocks_test {
 namespace {

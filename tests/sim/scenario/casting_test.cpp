@@ -1,4 +1,4 @@
-#include "scenario/casting.h"
+#include "sim/scenario/casting.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -6,8 +6,8 @@
 #include <set>
 #include <string>
 
-#include "scenario/running.h"
-#include "trace/json_lines.h"
+#include "analysis/trace/json_lines.h"
+#include "sim/scenario/running.h"
 
 namespace raft::casting_test {
 namespace {

@@ -1,9 +1,9 @@
-#include "scenario/conditions.h"
+#include "sim/scenario/conditions.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "scenario/running.h"
+#include "sim/scenario/running.h"
 
 namespace raft::conditions_test {
 namespace {

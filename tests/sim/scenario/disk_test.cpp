@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "scenario/running.h"
+#include "sim/scenario/running.h"
 
 namespace raft::scenario_disk_test {
 namespace {

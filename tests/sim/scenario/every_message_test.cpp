@@ -13,14 +13,14 @@
 #include <utility>
 #include <variant>
 
-#include "core/digest.h"
-#include "node/message_fields.h"
-#include "rendering/words.h"
-#include "scenario/forged.h"
-#include "scenario/scenario.h"
-#include "scenario/scenario_text.h"
-#include "trace/json_lines.h"
-#include "trace/message_kind.h"
+#include "analysis/rendering/words.h"
+#include "analysis/trace/json_lines.h"
+#include "analysis/trace/message_kind.h"
+#include "raft/core/digest.h"
+#include "raft/node/message_fields.h"
+#include "sim/scenario/forged.h"
+#include "sim/scenario/scenario.h"
+#include "sim/scenario/scenario_text.h"
 
 namespace raft::every_message_test {
 namespace {
@@ -186,7 +186,7 @@ TYPED_TEST(EveryMessage, is_told_in_words) {
               StartsWith(std::string(TypeParam::traits.name) + ", term 100: "));
 }
 
-// The pages know replies by their names (code/drawing/trace.js).
+// The pages know replies by their names (code/web/drawing/trace.js).
 TYPED_TEST(EveryMessage, is_called_a_reply_if_it_answers_another) {
   EXPECT_EQ(is_reply(full_message<TypeParam>()), TypeParam::traits.name.ends_with("Reply"));
 }

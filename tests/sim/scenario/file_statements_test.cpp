@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "scenario/running.h"
+#include "sim/scenario/running.h"
 
 namespace raft::file_statements_test {
 namespace {

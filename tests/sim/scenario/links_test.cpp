@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "scenario/running.h"
+#include "sim/scenario/running.h"
 
 namespace raft::links_test {
 namespace {

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "scenario/scenario_run.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft::regressions_test {
 namespace {
@@ -24,7 +24,7 @@ constexpr std::uint64_t seeds = 20;
 #endif
 
 std::filesystem::path directory() {
-  return std::filesystem::path(RAFT_SOURCE_DIR) / "tests" / "scenario" / "regressions";
+  return std::filesystem::path(RAFT_SOURCE_DIR) / "tests/sim/scenario/regressions";
 }
 
 std::vector<std::string> names() {

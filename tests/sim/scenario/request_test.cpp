@@ -7,7 +7,7 @@
 #include <variant>
 #include <vector>
 
-#include "scenario/running.h"
+#include "sim/scenario/running.h"
 
 namespace raft::request_test {
 namespace {

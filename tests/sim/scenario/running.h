@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "scenario/scenario_run.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft {
 

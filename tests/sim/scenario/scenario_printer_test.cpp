@@ -2,7 +2,7 @@
 /// What is written is what is read again: every example of the language, every line of every
 /// scenario of this project, and values at their edges.
 
-#include "scenario/scenario_printer.h"
+#include "sim/scenario/scenario_printer.h"
 
 #include <gtest/gtest.h>
 
@@ -10,9 +10,9 @@
 #include <fstream>
 #include <iterator>
 
-#include "scenario/blocks.h"
-#include "scenario/director.h"
-#include "scenario/scenario_words.h"
+#include "sim/scenario/blocks.h"
+#include "sim/scenario/director.h"
+#include "sim/scenario/scenario_words.h"
 
 namespace raft::scenario_printer_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "scenario/scenario_run.h"
+#include "sim/scenario/scenario_run.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -7,9 +7,9 @@
 #include <fstream>
 #include <sstream>
 
-#include "scenario/running.h"
-#include "scenario/scenario_text.h"
-#include "scenario/scenario_words.h"
+#include "sim/scenario/running.h"
+#include "sim/scenario/scenario_text.h"
+#include "sim/scenario/scenario_words.h"
 
 namespace raft::scenario_run_test {
 namespace {

@@ -1,11 +1,11 @@
-#include "scenario/scenario.h"
+#include "sim/scenario/scenario.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "rendering/words.h"
-#include "scenario/scenario_text.h"
-#include "scenario/scenario_words.h"
+#include "analysis/rendering/words.h"
+#include "sim/scenario/scenario_text.h"
+#include "sim/scenario/scenario_words.h"
 
 namespace raft::scenario_test {
 namespace {

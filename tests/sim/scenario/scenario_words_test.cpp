@@ -1,4 +1,4 @@
-#include "scenario/scenario_words.h"
+#include "sim/scenario/scenario_words.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -7,10 +7,10 @@
 #include <map>
 #include <sstream>
 
-#include "scenario/completion.h"
-#include "scenario/scenario.h"
-#include "scenario/scenario_text.h"
-#include "scenario/scenario_tokens.h"
+#include "sim/scenario/completion.h"
+#include "sim/scenario/scenario.h"
+#include "sim/scenario/scenario_text.h"
+#include "sim/scenario/scenario_tokens.h"
 
 namespace raft::scenario_words_test {
 namespace {

@@ -1,8 +1,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "scenario/running.h"
-#include "simulation/sent_messages.h"
+#include "sim/scenario/running.h"
+#include "sim/simulation/sent_messages.h"
 
 namespace raft::sent_test {
 namespace {

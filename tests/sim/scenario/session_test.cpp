@@ -1,12 +1,12 @@
 /// @file
 /// Whoever goes back and on again is where they would be had they never erred.
 
-#include "scenario/session.h"
+#include "sim/scenario/session.h"
 
 #include <gmock/gmock.h>
 
-#include "scenario/scenario_run.h"
-#include "trace/json_lines.h"
+#include "analysis/trace/json_lines.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft::session_test {
 namespace {

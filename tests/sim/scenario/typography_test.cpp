@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "scenario/scenario.h"
-#include "scenario/scenario_printer.h"
+#include "sim/scenario/scenario.h"
+#include "sim/scenario/scenario_printer.h"
 
 namespace raft::typography_test {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "scenario/running.h"
+#include "sim/scenario/running.h"
 
 namespace raft::zero_delay_test {
 namespace {

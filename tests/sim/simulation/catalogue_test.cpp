@@ -1,4 +1,4 @@
-#include "simulation/catalogue.h"
+#include "sim/simulation/catalogue.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

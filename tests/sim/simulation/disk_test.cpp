@@ -1,11 +1,11 @@
-#include "simulation/disk.h"
+#include "sim/simulation/disk.h"
 
 #include <gmock/gmock.h>
 
 #include <set>
 #include <string>
 
-#include "membership/raft.h"
+#include "raft/membership/raft.h"
 
 namespace raft::disk_test {
 namespace {

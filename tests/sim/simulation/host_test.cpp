@@ -1,4 +1,4 @@
-#include "simulation/host.h"
+#include "sim/simulation/host.h"
 
 #include <gmock/gmock.h>
 
@@ -9,10 +9,10 @@
 #include <utility>
 #include <vector>
 
-#include "core/digest.h"
-#include "core/random.h"
-#include "membership/raft.h"
-#include "simulation/catalogue.h"
+#include "raft/core/digest.h"
+#include "raft/core/random.h"
+#include "raft/membership/raft.h"
+#include "sim/simulation/catalogue.h"
 
 // The stage puts an observer before the parts of a node, so what it runs is another type than the
 // one that a program links. Here both live side by side, and nobody can tell them apart.

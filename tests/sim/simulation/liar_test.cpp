@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "simulation/catalogue.h"
-#include "simulation/host.h"
+#include "sim/simulation/catalogue.h"
+#include "sim/simulation/host.h"
 
 namespace raft::liar_test {
 namespace {

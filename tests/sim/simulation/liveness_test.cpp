@@ -2,15 +2,15 @@
 /// What time must bring, judged on the stage. The scenarios in liveness/ are the failures that
 /// chapter 10 ends: here they are seen to fail on the nodes before it.
 
-#include "simulation/liveness.h"
+#include "sim/simulation/liveness.h"
 
 #include <gmock/gmock.h>
 
 #include <fstream>
 #include <sstream>
 
-#include "scenario/scenario_run.h"
-#include "simulation/contacts.h"
+#include "sim/scenario/scenario_run.h"
+#include "sim/simulation/contacts.h"
 
 namespace raft::liveness_test {
 namespace {

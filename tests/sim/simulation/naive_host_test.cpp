@@ -1,10 +1,10 @@
-#include "simulation/naive_host.h"
+#include "sim/simulation/naive_host.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "rendering/transcript.h"
-#include "simulation/stage.h"
+#include "analysis/rendering/transcript.h"
+#include "sim/simulation/stage.h"
 
 namespace raft::naive_host_test {
 namespace {

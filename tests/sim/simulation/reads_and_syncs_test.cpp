@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "scenario/scenario_run.h"
+#include "sim/scenario/scenario_run.h"
 
 namespace raft::reads_and_syncs_test {
 namespace {

@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <string>
 
-#include "simulation/stage.h"
-#include "trace/json_lines.h"
+#include "analysis/trace/json_lines.h"
+#include "sim/simulation/stage.h"
 
 namespace raft::seats_test {
 namespace {

@@ -6,9 +6,9 @@
 
 #include <algorithm>
 
-#include "simulation/stage.h"
-#include "trace/json_lines.h"
-#include "trace/replay.h"
+#include "analysis/trace/json_lines.h"
+#include "analysis/trace/replay.h"
+#include "sim/simulation/stage.h"
 
 namespace raft::snapshots_test {
 namespace {

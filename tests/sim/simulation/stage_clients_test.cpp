@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "simulation/stage.h"
+#include "sim/simulation/stage.h"
 
 namespace raft {
 namespace {

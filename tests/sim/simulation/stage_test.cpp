@@ -1,4 +1,4 @@
-#include "simulation/stage.h"
+#include "sim/simulation/stage.h"
 
 #include <gtest/gtest.h>
 

@@ -2,13 +2,13 @@
 /// Whole servers on the stage: they go on while their disks are at work, and promise nothing before
 /// it is durable.
 
-#include "simulation/whole_server.h"
+#include "sim/simulation/whole_server.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "simulation/stage.h"
-#include "trace/json_lines.h"
+#include "analysis/trace/json_lines.h"
+#include "sim/simulation/stage.h"
 
 namespace raft::whole_server_test {
 namespace {

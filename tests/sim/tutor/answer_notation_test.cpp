@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tutor/judged_answers.h"
+#include "sim/tutor/judged_answers.h"
 
 namespace raft::tutor {
 namespace {

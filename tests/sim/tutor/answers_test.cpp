@@ -1,6 +1,6 @@
 #include <gmock/gmock.h>
 
-#include "tutor/judged_answers.h"
+#include "sim/tutor/judged_answers.h"
 
 namespace raft::tutor {
 namespace {

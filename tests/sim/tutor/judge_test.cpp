@@ -1,10 +1,10 @@
-#include "tutor/judge.h"
+#include "sim/tutor/judge.h"
 
 #include <gmock/gmock.h>
 
-#include "tutor/hunt.h"
-#include "tutor/predictions.h"
-#include "tutor/task.h"
+#include "sim/tutor/hunt.h"
+#include "sim/tutor/predictions.h"
+#include "sim/tutor/task.h"
 
 namespace raft::tutor {
 namespace {

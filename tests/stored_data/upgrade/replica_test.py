@@ -13,7 +13,7 @@ import threading
 import unittest
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[2] / "service"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "raftd/service"))
 
 from cluster import free_ports  # noqa: E402
 from load import DEADLINE, WRITES_WHILE_DOWN, Load  # noqa: E402

@@ -1,4 +1,4 @@
-#include "cli/console/as_typed.h"
+#include "tools/cli/console/as_typed.h"
 
 #include <gmock/gmock.h>
 

@@ -1,12 +1,12 @@
-#include "cli/console/campaign_table.h"
+#include "tools/cli/console/campaign_table.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <string>
 
-#include "campaign/trouble.h"
-#include "simulation/catalogue.h"
+#include "sim/campaign/trouble.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft::campaign_table_test {
 namespace {

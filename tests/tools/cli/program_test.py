@@ -743,7 +743,7 @@ class Program(unittest.TestCase):
         self.assertIn("vote-not-saved", listed.stdout)
         self.assertLessEqual(max(map(len, listed.stdout.splitlines())), 80)
         card = self.raft("bugs", "vote-not-saved").stdout
-        for word in ("Durability", "VoteNotSaved in code/bugs/durability.h", "Vote Stability"):
+        for word in ("Durability", "VoteNotSaved in code/sim/bugs/durability.h", "Vote Stability"):
             self.assertIn(word, card)
 
     def test_a_bug_that_nobody_knows_is_refused(self):
@@ -755,7 +755,7 @@ class Program(unittest.TestCase):
         self.assertRegex(self.raft("bugs", "commits-alone").stdout, r"within \d+ seeds\n")
 
     def test_a_bug_breaks_what_the_right_node_keeps_and_the_report_names_it(self):
-        scenario = os.path.join(SOURCE, "tests/bugs/vote-not-saved.raft")
+        scenario = os.path.join(SOURCE, "tests/sim/bugs/vote-not-saved.raft")
         self.assertEqual(self.raft("run", scenario, "-q").returncode, 0)
         bad = self.raft("run", scenario, "-q", "--bug", "vote-not-saved")
         self.assertEqual(bad.returncode, 1)

@@ -1,12 +1,12 @@
-#include "cli/console/run_table.h"
+#include "tools/cli/console/run_table.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "simulation/catalogue.h"
-#include "simulation/stage.h"
+#include "sim/simulation/catalogue.h"
+#include "sim/simulation/stage.h"
 
 namespace raft::run_table_test {
 namespace {

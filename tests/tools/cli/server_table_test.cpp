@@ -1,10 +1,10 @@
-#include "cli/console/server_table.h"
+#include "tools/cli/console/server_table.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "scenario/scenario_run.h"
-#include "simulation/catalogue.h"
+#include "sim/scenario/scenario_run.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft::server_table_test {
 namespace {

@@ -1,10 +1,10 @@
-#include "cli/console/shell.h"
+#include "tools/cli/console/shell.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "scenario/scenario_run.h"
-#include "simulation/catalogue.h"
+#include "sim/scenario/scenario_run.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft::shell_test {
 namespace {

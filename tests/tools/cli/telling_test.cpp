@@ -1,13 +1,13 @@
-#include "cli/console/telling.h"
+#include "tools/cli/console/telling.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <string>
 
-#include "cli/console/exit_code.h"
-#include "cli/console/narrated_run.h"
-#include "simulation/catalogue.h"
+#include "sim/simulation/catalogue.h"
+#include "tools/cli/console/exit_code.h"
+#include "tools/cli/console/narrated_run.h"
 
 namespace raft::telling_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "cli/console/wal_listing.h"
+#include "tools/cli/console/wal_listing.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "storage/driver.h"
-#include "storage/snapshot_file.h"
+#include "raft/storage/driver.h"
+#include "raft/storage/snapshot_file.h"
 
 namespace raft::wal_listing_test {
 namespace {

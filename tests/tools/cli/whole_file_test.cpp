@@ -1,4 +1,4 @@
-#include "cli/files/whole_file.h"
+#include "tools/cli/files/whole_file.h"
 
 #include <fcntl.h>
 #include <gmock/gmock.h>

@@ -14,7 +14,7 @@ import unittest
 from pathlib import Path
 
 RAFT = os.path.abspath(sys.argv.pop(1))
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 SLOW_DISK = """node plain-storage
 servers 3
 timeout S1

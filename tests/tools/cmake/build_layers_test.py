@@ -13,7 +13,7 @@ import sys
 import unittest
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "exercises/tutor"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "exercises/tutor"))
 
 from exercise import all_exercises  # noqa: E402
 

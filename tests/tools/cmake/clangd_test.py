@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""clangd reports no errors, with the flags that .clangd and code/cmake/clangd.cmake give it.
+"""clangd reports no errors, with the flags that .clangd and code/tools/cmake/clangd.cmake give it.
 
     clangd_test.py                 check a sample of the folders whose flags are easy to get wrong
     clangd_test.py FOLDER...       check a source and a header in every folder below these
@@ -11,16 +11,16 @@ import subprocess
 import sys
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 SAMPLE = [
-    "code/store/store.cpp",  # code/plain/ has a folder of the same name
-    "code/clients/sessions.h",  # the same, in a folder with no sources
-    "code/cli/files/installation.cpp",  # has a definition of its own
+    "code/raftd/store/store.cpp",  # code/plain/ has a folder of the same name
+    "code/raft/clients/sessions.h",  # the same, in a folder with no sources
+    "code/tools/cli/files/installation.cpp",  # has a definition of its own
     "code/plain/availability/server.cpp",
-    "tests/store/alarms_test.cpp",
+    "tests/raftd/store/alarms_test.cpp",
 ]
 # Not meant to compile as they are: misused parts.
-EXCLUDED = ("tests/node/part_checks/",)
+EXCLUDED = ("tests/raft/node/part_checks/",)
 
 
 def two_files_per_folder(folders):

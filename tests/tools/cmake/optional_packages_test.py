@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Tests code/cmake/optional_packages.cmake on an installed package that the tests damage."""
+"""Tests code/tools/cmake/optional_packages.cmake on an installed package that the tests damage."""
 
 import shutil
 import subprocess
@@ -7,7 +7,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-MODULE = Path(__file__).resolve().parents[2] / "code/cmake/optional_packages.cmake"
+MODULE = Path(__file__).resolve().parents[3] / "code/tools/cmake/optional_packages.cmake"
 
 PACKAGE = """
 add_library(library STATIC main.cpp)

@@ -18,7 +18,7 @@ import time
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 sys.path.append(str(ROOT / "docs/_ext"))
 
 from plain_source import CHAPTER_VERSIONS  # noqa: E402
@@ -69,13 +69,13 @@ class Database(unittest.TestCase):
     def setUp(self):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory(" with space"))).resolve()
         self.addCleanup(self.kill_leftovers)
-        for name in ("code/cli", "fakes", "scratch"):
+        for name in ("code/tools/cli", "fakes", "scratch"):
             (self.root / name).mkdir(parents=True)
         shutil.copy(ROOT / "learn", self.root)
-        for name in ("learn", "plain", "chapter_versions.txt", "cli/plain_files.sh"):
+        for name in ("learn", "plain", "chapter_versions.txt", "tools/cli/plain_files.sh"):
             (self.root / "code" / name).symlink_to(ROOT / "code" / name)
         self.port = free_ports()
-        script = Path(shutil.copy(ROOT / "code/cli/database.sh", self.root / "code/cli"))
+        script = Path(shutil.copy(ROOT / "code/tools/cli/database.sh", self.root / "code/tools/cli"))
         text = script.read_text(encoding="utf-8")
         self.assertIn("default_port=7001", text)
         script.write_text(text.replace("=7001", f"={self.port}"), encoding="utf-8")

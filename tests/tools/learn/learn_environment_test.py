@@ -14,7 +14,7 @@ import time
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 STANDARD_COMMANDS = """awk bash cat cksum cp cut dirname env fold getconf grep head ln mkdir perl
     nice readlink rm rmdir sed sh sleep tail touch tr true""".split()
 
@@ -90,16 +90,16 @@ class Checkout(unittest.TestCase):
     def setUp(self):
         self.top = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
         self.root, self.system, self.home = (self.top / name for name in ("raft", "bin", "user"))
-        for folder in ("code/learn", "tests/runner"):
+        for folder in ("code/tools/learn", "tests/repository/runner"):
             shutil.copytree(ROOT / folder, self.root / folder)
         shutil.copy(ROOT / "learn", self.root)
         shutil.copy(ROOT / "code/chapter_versions.txt", self.root / "code")
         self.write("environment.yml", ENVIRONMENT_YML)
-        self.write("tests/runner/tiers.toml", AREAS)
+        self.write("tests/repository/runner/tiers.toml", AREAS)
         self.write("chapters/06-cluster/demo.cpp")
         self.write("exercises/tutor/main.py", "import sys; print(sys.executable)")
-        packages = (ROOT / "code/learn/packages.sh").read_text(encoding="utf-8")
-        self.write("code/learn/packages.sh", packages.replace("/usr/bin/python3", "/absent"))
+        packages = (ROOT / "code/tools/learn/packages.sh").read_text(encoding="utf-8")
+        self.write("code/tools/learn/packages.sh", packages.replace("/usr/bin/python3", "/absent"))
         self.home.mkdir()
         self.install("micromamba", CONDA)
         for name in STANDARD_COMMANDS:
@@ -179,7 +179,7 @@ class Choice(Checkout):
         self.assertEqual(self.installed_specs(), [])
 
     def test_verify_keeps_the_readers_compiler(self):
-        self.write("tests/chapters/run", 'echo "$RAFT_ENVIRONMENT, $CXX"')
+        self.write("code/tools/verify/run", 'echo "$RAFT_ENVIRONMENT, $CXX"')
         self.learn("run")
         self.assertIn("conda, g++ -Issl", self.learn("verify", "12", CXX="g++ -Issl"))
 
@@ -422,7 +422,7 @@ class MacOS(Checkout):
         newer = (r"mapfile|readarray|coproc|(declare|local) -\w*[Agn]|exec \{|\|&|&>>|;;?&|wait -n"
                  r"|\$\{\w+(,|\^|@\w)|\[-1\]|\[\[ -v |readlink -f|realpath|sort -\w*V|sed -i"
                  r"|grep -\w*P|stat -c|date -d")
-        for file in (ROOT / "learn", *(ROOT / "code/learn").glob("*.sh")):
+        for file in (ROOT / "learn", *(ROOT / "code/tools/learn").glob("*.sh")):
             for number, line in enumerate(file.read_text(encoding="utf-8").splitlines(), 1):
                 self.assertNotRegex(re.sub(r"(^| )# .*", "", line), newer, f"{file}:{number}")
 

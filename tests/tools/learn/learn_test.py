@@ -20,7 +20,7 @@ import urllib.request
 from pathlib import Path
 from unittest import mock
 
-LEARN = Path(__file__).resolve().parents[2] / "learn"
+LEARN = Path(__file__).resolve().parents[3] / "learn"
 
 TOOLS = {
     "cmake": """
@@ -88,10 +88,10 @@ class SmallHouse(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.root = Path(folder.name).resolve()
         shutil.copy(LEARN, self.root / "learn")
-        shutil.copytree(LEARN.parent / "code/learn", self.root / "code/learn")
+        shutil.copytree(LEARN.parent / "code/tools/learn", self.root / "code/tools/learn")
         shutil.copy(LEARN.parent / "code/chapter_versions.txt", self.root / "code")
-        shutil.copytree(LEARN.parent / "tests/runner", self.root / "tests/runner")
-        (self.root / "tests/runner/tiers.toml").write_text(AREAS, encoding="utf-8")
+        shutil.copytree(LEARN.parent / "tests/repository/runner", self.root / "tests/repository/runner")
+        (self.root / "tests/repository/runner/tiers.toml").write_text(AREAS, encoding="utf-8")
         for chapter in ("02-election", "06-cluster", "11-store"):
             (self.root / "chapters" / chapter).mkdir(parents=True)
             (self.root / "chapters" / chapter / "demo.cpp").touch()
@@ -106,8 +106,8 @@ class SmallHouse(unittest.TestCase):
         path.chmod(0o755)
 
     def patch(self, name, old, new):
-        """Changes this test's copy of a file in code/learn/."""
-        file = self.root / "code/learn" / name
+        """Changes this test's copy of a file in code/tools/learn/."""
+        file = self.root / "code/tools/learn" / name
         text = file.read_text(encoding="utf-8")
         self.assertIn(old, text)
         file.write_text(text.replace(old, new), encoding="utf-8")
@@ -286,7 +286,7 @@ class SmallHouse(unittest.TestCase):
 
     def test_setup_builds_nothing_and_leaves_nothing_to_install(self):
         self.tutor()
-        shutil.copy(LEARN.parent / "tests/runner/tiers.toml", self.root / "tests/runner")
+        shutil.copy(LEARN.parent / "tests/repository/runner/tiers.toml", self.root / "tests/repository/runner")
         # Only the packages that this test installs count.
         self.patch("packages.sh", 'probe_succeeds "$', 'false "$')
         self.script(self.root / "tools/apt-get", 'printf "%s installed\\n" "$@" >>installed')
@@ -331,9 +331,9 @@ class SmallHouse(unittest.TestCase):
     def prepare_archives(self):
         """Stands in for zig, cpack and the packer."""
         self.script(self.root / "tools/cpack", "mkdir -p build/packages; : >build/packages/a.deb")
-        self.script(self.root / "code/packaging/find_zig.sh",
+        self.script(self.root / "code/tools/packaging/find_zig.sh",
                     '[ ! -e no-zig ] || { echo "needs zig" >&2; exit 77; }; echo "/the zig"')
-        (self.root / "code/packaging/archive.py").write_text(
+        (self.root / "code/tools/packaging/archive.py").write_text(
             "import os, sys\nos.makedirs(sys.argv[-1], exist_ok=True)\n"
             "open(f'{sys.argv[-1]}/{sys.argv[2]}.tar.gz', 'w').close()\n", encoding="utf-8")
         (self.root / "docs/_publish").mkdir(parents=True, exist_ok=True)
@@ -388,7 +388,7 @@ class SmallHouse(unittest.TestCase):
         self.assertIn("This run needs the Raft library", done.stderr)
 
     def test_a_wait_is_estimated_from_the_steps_that_are_left(self):
-        (self.root / "code/learn/build_costs.txt").write_text("# costs\n 60 slow.dir/\n",
+        (self.root / "code/tools/learn/build_costs.txt").write_text("# costs\n 60 slow.dir/\n",
                                                               encoding="utf-8")
         self.assertNotIn("takes about", self.learn("demo").stdout)
         (self.root / "pending-steps").write_text("[1/6] Building CXX object slow.dir/a.o\n" * 6,
@@ -729,7 +729,7 @@ class SmallHouse(unittest.TestCase):
     def test_changed_prints_and_runs_the_areas_of_the_changed_files(self):
         (self.root / "a b.md").touch()
         self.script(self.root / "tools/false", "printenv RAFT_CHANGED_PAGES; exit 1")
-        (self.root / "tests/runner/changes.toml").write_text(
+        (self.root / "tests/repository/runner/changes.toml").write_text(
             '[[row]]\npaths = ["*"]\nareas = ["failing", "pages"]\nalone = true', encoding="utf-8")
         for git, last_lines, code in (
                 ('[ "$1" != diff ] || printf "a b.md\\0"',
@@ -742,11 +742,11 @@ class SmallHouse(unittest.TestCase):
         self.assertEqual((self.root / "build/logs/run-failing.log").read_bytes(), b"a b.md\n")
 
     def test_test_fetches_what_drives_the_browser(self):
-        (self.root / "tests/browser").mkdir()
-        (self.root / "tests/browser/package-lock.json").touch()
+        (self.root / "tests/web/browser").mkdir()
+        (self.root / "tests/web/browser/package-lock.json").touch()
         self.script(self.root / "tools/npm", f'echo "npm $*" >>"{self.root}/calls"')
         self.learn("test", "pages")
-        self.assertIn("npm ci --prefix tests/browser", self.calls())
+        self.assertIn("npm ci --prefix tests/web/browser", self.calls())
 
     def test_etcd_is_unpacked_once_and_never_installed(self):
         self.patch("test_packages.sh", "has etcd ", "false ")  # as if etcd were not on PATH
@@ -758,7 +758,7 @@ class SmallHouse(unittest.TestCase):
 
     def test_ci_runs_its_areas_after_a_failure_and_fails_on_a_skip(self):
         shutil.copytree(LEARN.parent / ".ci", self.root / ".ci")
-        table = self.root / "tests/runner/tiers.toml"
+        table = self.root / "tests/repository/runner/tiers.toml"
         for script, total, code in (("echo 'skipped: no disk'", "2 passed, 0 failed, 1 skipped", 1),
                                     ("false", "2 passed, 1 failed, 0 skipped", 1),
                                     ("true", "3 passed, 0 failed, 0 skipped", 0)):
@@ -769,7 +769,7 @@ class SmallHouse(unittest.TestCase):
     def test_ci_runs_a_background_area_beside_the_others_and_reports_its_failure(self):
         shutil.copytree(LEARN.parent / ".ci", self.root / ".ci")
         os.mkfifo(self.root / "pipe")  # opening it blocks until both areas run
-        (self.root / "tests/runner/tiers.toml").write_text("""
+        (self.root / "tests/repository/runner/tiers.toml").write_text("""
             [default]
             description = "passes"
             command = ["true"]
@@ -790,7 +790,7 @@ class SmallHouse(unittest.TestCase):
 
     def test_the_commit_chooses_the_group_that_ci_runs(self):
         shutil.copytree(LEARN.parent / ".ci", self.root / ".ci")
-        (self.root / "tests/runner/changes.toml").write_text(
+        (self.root / "tests/repository/runner/changes.toml").write_text(
             '[[row]]\npaths = ["*"]\nareas = []\nalone = true', encoding="utf-8")
         for commit, total in (("a0", "2 passed, 0 failed"), ("a1", "2 passed, 1 failed")):
             self.script(self.root / "tools/git", f"echo {commit}")
@@ -827,13 +827,13 @@ class SmallHouse(unittest.TestCase):
 
     def test_coverage_of_a_folder_builds_and_runs_that_folders_tests(self):
         self.coverage_tools("exit 1")
-        for folder in ("code/node", "tests/node", "build/coverage/bin"):
+        for folder in ("code/raft/node", "tests/raft/node", "build/coverage/bin"):
             (self.root / folder).mkdir(parents=True, exist_ok=True)
-        (self.root / "tests/node/gate_test.cpp").touch()
+        (self.root / "tests/raft/node/gate_test.cpp").touch()
         self.script(self.root / "build/coverage/bin/node-tests",
                     f'echo "counts in $LLVM_PROFILE_FILE" >>"{self.root}/calls"')
         done = self.learn("coverage", "node")
-        self.assertRegex(done.stdout, "report .*/node-tests --sources code/node\n")
+        self.assertRegex(done.stdout, "report .*/node-tests --sources code/raft/node\n")
         self.assertIn("--preset coverage --target node-tests", self.calls())
         self.assertRegex(self.calls(), "counts in /.*/build/coverage/profiles/")
         self.assertEqual(self.learn("coverage", "nodes").returncode, 2)
@@ -892,7 +892,7 @@ class SmallHouse(unittest.TestCase):
 
     def lacks(self, package):
         """Makes this machine one without the package, even if what it brings is here."""
-        for file in (self.root / "code/learn").glob("*.sh"):
+        for file in (self.root / "code/tools/learn").glob("*.sh"):
             if f"{package}:" in file.read_text(encoding="utf-8"):
                 self.patch(file.name, f"{package}:", f"{package}:not-to-be-found-")
 

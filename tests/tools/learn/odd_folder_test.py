@@ -9,7 +9,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 ROOMS = ("code", "chapters", "docs", "examples", "exercises", "tests")
 
 
@@ -37,7 +37,7 @@ class OddFolder(unittest.TestCase):
         said = self.done("cmake", "-S", ".", "-B", "build", "-G", "Ninja")
         if "esbuild is missing" in said:
             self.skipTest("there is no esbuild here to bundle the player with")
-        made = "code/player/player_template.cpp"
+        made = "code/web/player/player_template.cpp"
         self.done("ninja", "-C", "build", made)
         self.assertIn("std::string_view", (self.root / "build" / made).read_text(encoding="utf-8"))
 
@@ -55,15 +55,15 @@ class OddFolder(unittest.TestCase):
         copy_checkout(plain)
         self.assertEqual(compiled(self.root), compiled(plain))
         self.assertEqual(globbed(self.root), globbed(plain))
-        self.assertIn("code/drawing/drawing.css", globbed(plain))  # its patterns begin with ".."
+        self.assertIn("code/web/drawing/drawing.css", globbed(plain))  # its patterns begin with ".."
 
     def test_the_headers_are_staged_for_installation(self):
         script = self.top / "stage.cmake"
-        script.write_text(f"""include([=[{self.root}/code/cmake/stage_headers.cmake]=])
+        script.write_text(f"""include([=[{self.root}/code/tools/cmake/stage_headers.cmake]=])
             raft_stage_headers(net [=[{self.root}/staged]=])""", encoding="utf-8")
         self.done("cmake", "-P", script)
         self.assertCountEqual([file.name for file in self.root.glob("staged/net/*")],
-                              [file.name for file in self.root.glob("code/net/*.h")])
+                              [file.name for file in self.root.glob("code/raft/net/*.h")])
 
     def test_every_glob_escapes_its_directory(self):
         for pattern in ("CMakeLists.txt", "*.cmake", "*.cmake.in"):

@@ -48,14 +48,11 @@ set_tests_properties(package.another_boost PROPERTIES FIXTURES_REQUIRED installe
 
 # The default build compiles the counter too, with the project's warnings.
 if(TARGET raft-net)
-  file(MAKE_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/include)
-  file(CREATE_LINK ${PROJECT_SOURCE_DIR}/code ${CMAKE_CURRENT_BINARY_DIR}/include/raft SYMBOLIC)
   add_executable(counter ${PROJECT_SOURCE_DIR}/examples/counter/counter.cpp)
-  target_include_directories(counter PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/include)
   target_link_libraries(counter PRIVATE raft::net)
 endif()
 
-# The Debian packages, unpacked without root privileges. tests/portability/packages.sh installs them.
+# The Debian packages, unpacked without root privileges. tests/tools/portability/packages.sh installs them.
 find_program(DPKG_SHLIBDEPS dpkg-shlibdeps)
 set(missing "")
 if(NOT DPKG_SHLIBDEPS)
@@ -71,10 +68,10 @@ add_test_unless("${missing}" package.installed
   ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/installed_test.py -v)
 set_tests_properties(package.installed PROPERTIES FIXTURES_REQUIRED unpacked-packages
   ENVIRONMENT RAFT_PREFIX=${UNPACKED}/usr)
-# Both write the library's headers to the same directory in the build tree.
-set_tests_properties(package.install package.deb PROPERTIES RESOURCE_LOCK package-headers)
+# Both write install_manifest_library.txt.
+set_tests_properties(package.install package.deb PROPERTIES RESOURCE_LOCK install-manifest)
 
-# An archive of the native build. tests/portability/archive.sh tests the cross-compiled ones.
+# An archive of the native build. tests/tools/portability/archive.sh tests the cross-compiled ones.
 set(missing "")
 if(NOT ESBUILD)
   set(missing "the HTML player cannot be built")

@@ -1,7 +1,7 @@
 """Packs the native build in RAFT_BUILD as an archive, and checks its files and license notices.
 
 The archive stays at RAFT_ARCHIVE for unpacked_test.py. A single page stands in for the book, which
-is slow to build. tests/portability/archive.sh tests the cross-compiled archives.
+is slow to build. tests/tools/portability/archive.sh tests the cross-compiled archives.
 """
 
 import json
@@ -16,9 +16,9 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 BUILD = Path(os.environ["RAFT_BUILD"])
-sys.path.insert(0, str(ROOT / "code/packaging"))
+sys.path.insert(0, str(ROOT / "code/tools/packaging"))
 
 import archive  # noqa: E402
 import notices  # noqa: E402
@@ -60,11 +60,11 @@ class Packing(unittest.TestCase):
                           "licenses", "licenses/fmt.txt", "share", "share/raft-book"})
 
     def test_every_scenario_exercise_and_plain_source_is_packed(self):
-        for pattern in ("diagrams/**/*.raft", "tests/bugs/*.raft", "exercises/*/*/exercise.toml",
-                        "exercises/own-raft/levels/*/*", "code/plain/*/*", "code/cli/copy.sh",
-                        "code/cli/plain_files.sh", "tests/chapters/run", "tests/chapters/*.awk",
-                        "tests/chapters/*.h", "tests/chapters/*.cpp", "chapters/*/chapter.md",
-                        "tests/chapters/*.sh", "code/learn/output.sh", "code/learn/mine_reports.sh",
+        for pattern in ("diagrams/**/*.raft", "tests/sim/bugs/*.raft", "exercises/*/*/exercise.toml",
+                        "exercises/own-raft/levels/*/*", "code/plain/*/*", "code/tools/cli/copy.sh",
+                        "code/tools/cli/plain_files.sh", "code/tools/verify/run", "code/tools/verify/*.awk",
+                        "code/tools/verify/*.h", "code/tools/verify/*.cpp", "chapters/*/chapter.md",
+                        "code/tools/verify/*.sh", "code/tools/learn/output.sh", "code/tools/learn/mine_reports.sh",
                         "exercises/tutor/crash_handler.cpp", "code/chapter_versions.txt"):
             expected = {f"share/raft-book/{file.relative_to(ROOT)}" for file in ROOT.glob(pattern)}
             self.assertTrue(expected, pattern)
@@ -138,7 +138,7 @@ class Notices(unittest.TestCase):
         self.assertEqual(notices.of_book(), {"furo": "Debian's furo", "acorn": "npm's acorn"})
 
     def test_the_archives_credit_everything_that_the_debian_packages_credit(self):
-        text = (ROOT / "code/packaging/debian.cmake").read_text(encoding="utf-8")
+        text = (ROOT / "code/tools/packaging/debian.cmake").read_text(encoding="utf-8")
         lists = re.findall(r"CPACK_RAFT_CONTAINS_CODE_OF([^)]*)", re.sub("#.*", "", text))
         self.assertEqual(set(" ".join(lists).split()),
                          {*notices.HEADER_LIBRARIES.values(), *notices.BOOK_PARTS.values()})

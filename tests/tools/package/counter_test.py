@@ -18,7 +18,7 @@ from pathlib import Path
 import net_only_test
 import symbols
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 TIMEOUT = 60  # seconds
 
 
@@ -35,7 +35,7 @@ class Counter(unittest.TestCase):
 
     def build(self, *options):
         shutil.copytree(ROOT / "examples/counter", self.folder / "source")
-        shutil.copy(ROOT / "tests/package/plugin.cpp", self.folder / "source")
+        shutil.copy(ROOT / "tests/tools/package/plugin.cpp", self.folder / "source")
         with (self.folder / "source/CMakeLists.txt").open("a", encoding="utf-8") as file:
             file.write("add_library(plugin MODULE plugin.cpp)\n"
                        "target_link_libraries(plugin PRIVATE raft::net)\n")
@@ -143,7 +143,7 @@ class Counter(unittest.TestCase):
         self.check_plugin()
 
     def test_the_other_libraries_configure_without_openssl(self):
-        printed = self.run_tool(os.environ["CMAKE"], "-S", ROOT / "tests/package/outside", "-B",
+        printed = self.run_tool(os.environ["CMAKE"], "-S", ROOT / "tests/tools/package/outside", "-B",
                                 "build", "-G", "Ninja", f"-DRAFT_SOURCE={ROOT}",
                                 "-DCMAKE_DISABLE_FIND_PACKAGE_OpenSSL=ON")
         self.assertIn("No raft::net", printed)

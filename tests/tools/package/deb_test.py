@@ -13,7 +13,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 BUILD = Path(os.environ["RAFT_BUILD"])
 UNPACKED = Path(os.environ["RAFT_UNPACKED"])
 
@@ -28,7 +28,7 @@ def make_package(kind, folder, **variables):
     (folder / "site/index.html").write_text("the book", encoding="utf-8")
     config = folder / f"{kind}.cmake"
     config.write_text(f"""
-        include([==[{BUILD}/code/packaging/{kind}.cmake]==])
+        include([==[{BUILD}/code/tools/packaging/{kind}.cmake]==])
         list(TRANSFORM CPACK_INSTALLED_DIRECTORIES REPLACE .*/site [==[{folder}/site]==])
     """, encoding="utf-8")
     environment = {name: value for name, value in os.environ.items() if not name.startswith("DEB")}
@@ -111,7 +111,7 @@ class Packages(unittest.TestCase):
         self.assertEqual(len(files), len(set(files)))
 
     def test_every_scenario_and_exercise_is_packaged(self):
-        for pattern in ("diagrams/**/*.raft", "tests/bugs/*.raft", "exercises/*/*/exercise.toml",
+        for pattern in ("diagrams/**/*.raft", "tests/sim/bugs/*.raft", "exercises/*/*/exercise.toml",
                         "exercises/[0-9]*/**/*.raft", "exercises/own-raft/levels/*/*"):
             expected, found = ({file.relative_to(top) for file in top.glob(pattern)}
                                for top in (ROOT, UNPACKED / "usr/share/raft-book"))

@@ -9,7 +9,7 @@ import subprocess
 import unittest
 from pathlib import Path
 
-MANUAL = Path(__file__).resolve().parents[2] / "docs/library.md"
+MANUAL = Path(__file__).resolve().parents[3] / "docs/library.md"
 INCLUDE = Path(os.environ["RAFT_PREFIX"], "include")
 
 

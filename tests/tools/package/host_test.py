@@ -17,7 +17,7 @@ from pathlib import Path
 
 import symbols
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 OTHER_BOOST = ROOT / "build/tools/other-boost"
 LIBCXX = ROOT / "build/tools/libcxx-19"
 CLANG = "clang++-19"
@@ -61,7 +61,7 @@ class HostTest(unittest.TestCase):
 
 class AnotherBoost(HostTest):
     def test_the_program_and_the_replica_both_work(self) -> None:
-        folder = build(ROOT / "tests/package/host", "another-boost", f"-DOTHER_BOOST={OTHER_BOOST}",
+        folder = build(ROOT / "tests/tools/package/host", "another-boost", f"-DOTHER_BOOST={OTHER_BOOST}",
                        "-DCMAKE_PREFIX_PATH=" + os.environ["RAFT_PREFIX"])
         header = (OTHER_BOOST / "boost/version.hpp").read_text(encoding="utf-8")
         self.assertEqual([self.output_of(folder / "another-boost", self.reserve_address())],
@@ -84,7 +84,7 @@ class Libcxx(HostTest):
         library = build(ROOT, "libcxx-library", "-DRAFT_NET_ONLY=ON", *options)
         cls.prefix = library / "prefix"
         cmake("--install", library, "--prefix", cls.prefix)
-        cls.programs = build(ROOT / "tests/package/host", "libcxx-host", *options,
+        cls.programs = build(ROOT / "tests/tools/package/host", "libcxx-host", *options,
                              f"-DCMAKE_PREFIX_PATH={cls.prefix}")
 
     def test_callbacks_may_propose_while_the_replica_is_destroyed(self) -> None:

@@ -1,7 +1,7 @@
 """Uses the installed programs as a reader would, in an empty directory and with an empty home.
 
 RAFT_PREFIX names the installation (default: /usr). This file needs no checkout and no other
-module, so tests/portability/packages.sh can run it in a clean root.
+module, so tests/tools/portability/packages.sh can run it in a clean root.
 """
 
 import base64
@@ -54,7 +54,7 @@ class Simulator(Installed):
         self.assertEqual(list(self.cwd.iterdir()), [])
 
     def test_every_scenario_passes(self):
-        for folder in ("diagrams", "tests/bugs", "tests/explorer"):
+        for folder in ("diagrams", "tests/sim/bugs", "tests/sim/explorer"):
             count = len(list((DATA / folder).rglob("*.raft")))
             self.assertEqual(self.shell(f"raft run {folder}").count(f"{DATA}/{folder}/"), count)
 
@@ -74,7 +74,7 @@ class Simulator(Installed):
 
     def test_the_command_that_reproduces_a_bug_works(self):
         card = self.shell("raft bugs votes-twice")
-        self.assertIn(f"{DATA}/code/bugs/", card)
+        self.assertIn(f"{DATA}/code/sim/bugs/", card)
         self.shell(re.search(r"raft run .*", card)[0], status=1)
 
     def test_messages_name_the_installed_sources_and_manual(self):
@@ -92,7 +92,7 @@ class Simulator(Installed):
                                  re.escape(str(DATA)) + "/(code|docs)/")
 
     def test_explore_starts_from_an_installed_scenario(self):
-        self.shell("raft explore --from tests/explorer/change-begun.raft --terms 1 --memory 16",
+        self.shell("raft explore --from tests/sim/explorer/change-begun.raft --terms 1 --memory 16",
                    status=0)
 
     def test_a_run_can_be_saved_as_a_page(self):
@@ -105,7 +105,7 @@ class Simulator(Installed):
 
 class Exercises(Installed):
     def test_a_raft_in_another_language_is_graded(self):
-        shutil.copy(Path(__file__).parents[1] / "own_raft_pipe/election.py", self.cwd)
+        shutil.copy(Path(__file__).parents[2] / "exercises/own_raft_pipe/election.py", self.cwd)
         self.assertIn('"passed":true,"runs":',
                       self.shell("raft own-raft --command 'python3 election.py' --level 1"))
 
@@ -246,7 +246,7 @@ class ManualAndCompletion(Installed):
                 (("raft", "--color", "never", "wal", ""), {"dump", "verify"}),
                 (("raft", "exercise", "st"), {"start"}),
                 (("raft", "run", "diagrams/02-e"), {"diagrams/02-election/"}),
-                (("raft", "run", "tests/bugs/votes-tw"), {"tests/bugs/votes-twice.raft"}),
+                (("raft", "run", "tests/sim/bugs/votes-tw"), {"tests/sim/bugs/votes-twice.raft"}),
                 (("raft", "run", "--trace", "dia"), set()),
                 (("raftd", "wal", ""), {"dump", "verify"}),
                 (("raftd", "check-config", "--config-f"), {"--config-file"}),

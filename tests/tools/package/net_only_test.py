@@ -11,7 +11,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 OPTIONS = ["-DRAFT_NET_ONLY=ON", *(f"-DCMAKE_DISABLE_FIND_PACKAGE_{name}=ON"
                                    for name in ("fmt", "nlohmann_json", "CLI11", "GTest"))]
 

@@ -1,7 +1,7 @@
 """Unpacks the archive that RAFT_ARCHIVE names, and uses it as a student would.
 
 raft is not on PATH, and the archive's path has spaces. This file needs no checkout apart from
-../own_raft_pipe/election.py, so tests/portability/archive.sh can run it in a minimal root.
+../../exercises/own_raft_pipe/election.py, so tests/tools/portability/archive.sh can run it in a minimal root.
 """
 
 import os
@@ -15,7 +15,7 @@ import tomllib
 import unittest
 from pathlib import Path
 
-ELECTION = Path(__file__).resolve().parents[1] / "own_raft_pipe/election.py"
+ELECTION = Path(__file__).resolve().parents[2] / "exercises/own_raft_pipe/election.py"
 SCENARIO = "diagrams/02-election/first-leader.raft"
 TIMEOUT = 900  # seconds
 

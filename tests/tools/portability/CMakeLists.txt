@@ -6,13 +6,13 @@ endif()
 
 set(code ${PROJECT_SOURCE_DIR}/code)
 set(pipe ${PROJECT_SOURCE_DIR}/exercises/own-raft/pipe)
-add_library(macos-branches OBJECT ${code}/cli/files/program_path.cpp
-  ${code}/storage/file_disk_system.cpp ${pipe}/process_tree.cpp plain_disk.cpp)
+add_library(macos-branches OBJECT ${code}/tools/cli/files/program_path.cpp
+  ${code}/raft/storage/file_disk_system.cpp ${pipe}/process_tree.cpp plain_disk.cpp)
 target_compile_definitions(macos-branches PRIVATE __APPLE__)
 target_include_directories(macos-branches PRIVATE fake_macos ${code} ${PROJECT_SOURCE_DIR}/tests)
 optimise(-O0 macos-branches)
 
-add_library(portable-sources OBJECT ${code}/cli/console/line_reader.cpp ${pipe}/child_process.cpp)
+add_library(portable-sources OBJECT ${code}/tools/cli/console/line_reader.cpp ${pipe}/child_process.cpp)
 target_include_directories(portable-sources PUBLIC ${code} ${pipe})
 optimise(-O0 portable-sources)
 # The linter and clangd must see these sources with the flags of the real programs.

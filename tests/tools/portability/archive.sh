@@ -3,8 +3,8 @@
 # ordinary user in a minimal Debian root, and the arm64 archive under qemu-user. Both must write the
 # same traces as the native build.
 #
-#   tests/portability/archive.sh              test both archives
-#   tests/portability/archive.sh SYSTEM       test only linux-x86_64 or linux-arm64
+#   tests/tools/portability/archive.sh              test both archives
+#   tests/tools/portability/archive.sh SYSTEM       test only linux-x86_64 or linux-arm64
 #
 #   RAFT_ARCHIVES    the directory with the archives (default: build/packages)
 #   RAFT_NATIVE      the native raft, built from the same sources (default: build/bin/raft)
@@ -17,12 +17,12 @@ set -euo pipefail
 archives=${RAFT_ARCHIVES:+$(realpath -m "$RAFT_ARCHIVES")}
 native=${RAFT_NATIVE:+$(realpath -m "$RAFT_NATIVE")}
 clean_root=${RAFT_CLEAN_ROOT:+$(realpath -m "$RAFT_CLEAN_ROOT")}
-cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../.."
+cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../../.."
 archives=${archives:-$PWD/build/packages}
 native=${native:-$PWD/build/bin/raft}
 clean_root=${clean_root:-$PWD/build/roots/bookworm-clean}
 
-usage() { sed -n '2,/^set/{s/^# \{0,1\}//;/^set/d;p}' tests/portability/archive.sh; }
+usage() { sed -n '2,/^set/{s/^# \{0,1\}//;/^set/d;p}' tests/tools/portability/archive.sh; }
 case $#:${1:-} in
   0:) systems=(linux-x86_64 linux-arm64) ;;
   1:linux-x86_64 | 1:linux-arm64) systems=("$1") ;;
@@ -31,7 +31,7 @@ case $#:${1:-} in
 esac
 
 # shellcheck source=root.sh
-source tests/portability/root.sh
+source tests/tools/portability/root.sh
 cannot_start() { echo "$1" >&2 && exit 2; }
 fail() { echo "FAILED: $1" >&2 && exit 1; }
 
@@ -61,7 +61,7 @@ test_in_minimal_root() { # test_in_minimal_root ARCHIVE
   cp -a "$clean_root/." "$root"
   mkdir "$root/srv/test"
   cp "$1" "$root/srv/test/archive.tar.gz"
-  cp --parents tests/package/{installed,unpacked}_test.py tests/own_raft_pipe/election.py \
+  cp --parents tests/tools/package/{installed,unpacked}_test.py tests/exercises/own_raft_pipe/election.py \
     "$root/srv/test"
   chmod -R a+rX "$root/srv/test"
   as_root useradd --create-home --home-dir /srv/student student
@@ -80,9 +80,9 @@ test_in_minimal_root() { # test_in_minimal_root ARCHIVE
   as_root sh -c 'apt-get update && apt-get install --yes --no-install-recommends python3' \
     >"$work/apt.log" 2>&1 || { tail -n 30 "$work/apt.log" >&2 && fail "installing Python"; }
   as_student RAFT_ARCHIVE=/srv/test/archive.tar.gz \
-    python3 -B /srv/test/tests/package/unpacked_test.py -v
+    python3 -B /srv/test/tests/tools/package/unpacked_test.py -v
   as_student RAFT_PREFIX=/srv/student \
-    python3 -B /srv/test/tests/package/installed_test.py -v Exercises
+    python3 -B /srv/test/tests/tools/package/installed_test.py -v Exercises
 }
 
 # The tutor is left out, because it starts raft itself, without the emulator.
@@ -93,7 +93,7 @@ test_under_qemu() { # test_under_qemu RAFT
     qemu-aarch64 "$1" run diagrams/02-election || fail "the scenarios under qemu"
     qemu-aarch64 "$1" campaign --seeds 4 --jobs 2 || fail "the fuzzer under qemu"
   )
-  qemu-aarch64 "$1" own-raft --command 'python3 -B tests/own_raft_pipe/election.py' --level 1 |
+  qemu-aarch64 "$1" own-raft --command 'python3 -B tests/exercises/own_raft_pipe/election.py' --level 1 |
     grep -F '"passed":true,"runs":' >/dev/null || fail "level 1 of a Python Raft under qemu"
 }
 
@@ -109,7 +109,7 @@ for system in "${systems[@]}"; do
   if grep -rlF "$PWD/code/" "$top" >&2 || grep -lzxF "$PWD" "$top/bin/raft" >&2; then
     fail "these files contain the path of the checkout"
   fi
-  python3 -B tests/house/links.py "$top/book" || fail "the book has broken links"
+  python3 -B tests/book/links.py "$top/book" || fail "the book has broken links"
   if [[ $system == linux-x86_64 ]]; then
     test_in_minimal_root "${files[$system]}"
     commands+=("${top@Q}/raft")
@@ -118,5 +118,5 @@ for system in "${systems[@]}"; do
     commands+=("qemu-aarch64 ${top@Q}/raft")
   fi
 done
-python3 -B tests/portability/same_traces.py "$native" "${commands[@]}" || fail "the traces differ"
+python3 -B tests/tools/portability/same_traces.py "$native" "${commands[@]}" || fail "the traces differ"
 echo "The archives work: ${systems[*]}"

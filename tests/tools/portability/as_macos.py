@@ -1,6 +1,6 @@
 """Makes the tutor and the grader take their macOS branches on Linux, and removes what macOS lacks.
 
-    python3 tests/portability/as_macos.py exercises/grader/grade.py ARGUMENT...
+    python3 tests/tools/portability/as_macos.py exercises/grader/grade.py ARGUMENT...
 """
 
 import importlib
@@ -12,7 +12,7 @@ import sys
 from pathlib import Path
 from unittest import mock
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 
 
 def pretend():

@@ -1,4 +1,4 @@
-#include "portability/fake_macos.h"
+#include "tools/portability/fake_macos.h"
 
 #include <unistd.h>
 
@@ -7,9 +7,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "portability/fake_macos/fcntl.h"
-#include "portability/fake_macos/libproc.h"
 #include "portability/fake_macos/mach-o/dyld.h"
+#include "tools/portability/fake_macos/fcntl.h"
+#include "tools/portability/fake_macos/libproc.h"
 
 FakeMacos fake_macos;
 

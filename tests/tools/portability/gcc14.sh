@@ -1,26 +1,26 @@
 #!/usr/bin/env bash
 # Checks the C++ sources with g++ 14 or later, the compiler of Debian 13, without generating code.
 #
-#   tests/portability/gcc14.sh                   every source of the release build in build/
-#   tests/portability/gcc14.sh chapters/ tests/  only the units with one of these texts in a path
+#   tests/tools/portability/gcc14.sh                   every source of the release build in build/
+#   tests/tools/portability/gcc14.sh chapters/ tests/  only the units with one of these texts in a path
 #
 # Build first: some sources include generated headers. The compiler is the first g++ 14 or later
 # on PATH. Without one, micromamba installs conda-forge's g++ 14 into build/tools/ (about 900 MB).
 #
 # Exit status: 0 no diagnostics, 1 errors or warnings, 2 bad usage, 77 no suitable compiler.
 set -euo pipefail
-cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../.."
+cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../../.."
 
 case ${1:-} in
-  -h | --help) sed -n '2,/^set/{s/^# \{0,1\}//;/^set/d;p}' tests/portability/gcc14.sh && exit ;;
-  -*) echo "tests/portability/gcc14.sh: unknown option $1; see --help" >&2 && exit 2 ;;
+  -h | --help) sed -n '2,/^set/{s/^# \{0,1\}//;/^set/d;p}' tests/tools/portability/gcc14.sh && exit ;;
+  -*) echo "tests/tools/portability/gcc14.sh: unknown option $1; see --help" >&2 && exit 2 ;;
 esac
 if [[ ! -f build/compile_commands.json ]]; then
   echo "build/compile_commands.json is missing. Run ./learn test first." >&2
   exit 2
 fi
 
-check_with() { exec python3 -B tests/portability/syntax_check.py build "$@"; }
+check_with() { exec python3 -B tests/tools/portability/syntax_check.py build "$@"; }
 
 for compiler in g++-14 g++ $(compgen -c g++- | sort -uV); do
   version=$("$compiler" -dumpversion 2>/dev/null) || continue

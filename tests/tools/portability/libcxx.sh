@@ -6,12 +6,12 @@
 #
 # Exit status: 0 all equal, 1 a build error or a difference, 2 bad usage, 77 no micromamba.
 set -euo pipefail
-cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../.."
+cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../../.."
 
 case ${1:-} in
   '') ;;
-  -h | --help) sed -n '2,/^set/{s/^# \{0,1\}//;/^set/d;p}' tests/portability/libcxx.sh && exit ;;
-  *) echo "tests/portability/libcxx.sh: unknown argument $1; see --help" >&2 && exit 2 ;;
+  -h | --help) sed -n '2,/^set/{s/^# \{0,1\}//;/^set/d;p}' tests/tools/portability/libcxx.sh && exit ;;
+  *) echo "tests/tools/portability/libcxx.sh: unknown argument $1; see --help" >&2 && exit 2 ;;
 esac
 if [[ ! -x build/bin/raft ]]; then
   echo "build/bin/raft is missing. Run ./learn nodes to build it." >&2
@@ -58,4 +58,4 @@ declare_header_only CLI11
 "$prefix/bin/cmake" -B "$build" -G Ninja --log-level=WARNING "${options[@]}" || exit 1
 "$prefix/bin/cmake" --build "$build" --target raft-program raft-member-sim -- -k 0 || exit 1
 "$build/bin/raft-member-sim" --seeds 2 || exit 1
-python3 -B tests/portability/same_traces.py build/bin/raft "$(printf %q "$build/bin/raft")"
+python3 -B tests/tools/portability/same_traces.py build/bin/raft "$(printf %q "$build/bin/raft")"

@@ -7,15 +7,15 @@
 #
 # Exit status: 0 no diagnostics, 1 errors or warnings, 2 bad usage, 77 no zig.
 set -euo pipefail
-cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../.."
+cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../../.."
 
 case ${1:-} in
   '') ;;
-  -h | --help) sed -n '2,/^set/{s/^# \{0,1\}//;/^set/d;p}' tests/portability/macos.sh && exit ;;
-  *) echo "tests/portability/macos.sh: unknown argument $1; see --help" >&2 && exit 2 ;;
+  -h | --help) sed -n '2,/^set/{s/^# \{0,1\}//;/^set/d;p}' tests/tools/portability/macos.sh && exit ;;
+  *) echo "tests/tools/portability/macos.sh: unknown argument $1; see --help" >&2 && exit 2 ;;
 esac
 
-zig=$(code/packaging/find_zig.sh)
+zig=$(code/tools/packaging/find_zig.sh)
 build=$PWD/build/portability/macos
 flags=(-O0 -fno-sanitize=undefined)
 compiler=("$build/zig/c++" "${flags[@]}") # zig.cmake writes this wrapper
@@ -24,11 +24,11 @@ if command -v ccache >/dev/null; then launcher=(ccache); fi
 
 build_raft() {
   CXXFLAGS=${flags[*]} cmake -B "$build" -G Ninja --log-level=WARNING \
-    --toolchain code/packaging/zig.cmake -DZIG="$zig" -DZIG_TARGET=aarch64-macos \
+    --toolchain code/tools/packaging/zig.cmake -DZIG="$zig" -DZIG_TARGET=aarch64-macos \
     -DCMAKE_BUILD_TYPE=None -DBUILD_TESTING=OFF -DRAFT_PLAYGROUND=OFF &&
     cmake --build "$build" --target raft-program raft-demo raft-run raft-check-sheet \
       raft-check-scenario raft-record -- -k 0 &&
-    python3 -B tests/warnings/check_warnings.py "$build"
+    python3 -B tests/repository/warnings/check_warnings.py "$build"
 }
 
 # Programs with TLS get the headers of this machine's OpenSSL, which are not specific to Linux.

@@ -14,11 +14,11 @@
 #include <optional>
 
 #include "child_process.h"
-#include "cli/console/line_reader.h"
-#include "cli/files/installation.h"
-#include "portability/fake_macos.h"
-#include "storage/file_disk_system.h"
-#include "storage/temporary_directory.h"
+#include "raft/storage/file_disk_system.h"
+#include "raft/storage/temporary_directory.h"
+#include "tools/cli/console/line_reader.h"
+#include "tools/cli/files/installation.h"
+#include "tools/portability/fake_macos.h"
 
 namespace raft {
 namespace {

@@ -1,6 +1,6 @@
 // The substitute that builds with libc++ use.
 
-#include "core/move_only_function.h"
+#include "raft/core/move_only_function.h"
 
 #include <gtest/gtest.h>
 

@@ -2,8 +2,8 @@
 # Tests ./learn as an ordinary user, in a minimal root that has micromamba but no apt-get, compiler
 # or Python. It fails if that user changed anything outside the checkout and the package cache.
 #
-#   tests/portability/no_root.sh          run all steps, in the order below
-#   tests/portability/no_root.sh STEP...  run only these steps
+#   tests/tools/portability/no_root.sh          run all steps, in the order below
+#   tests/tools/portability/no_root.sh STEP...  run only these steps
 #
 #   book      ./learn builds the demo, and the book with its live figures
 #   exercise  the tutor rejects the starter of a C++ exercise and accepts its solution
@@ -15,12 +15,12 @@
 # The script needs root privileges, network access, and micromamba on PATH.
 set -euo pipefail
 root=${RAFT_ROOT:+$(realpath -m "$RAFT_ROOT")}
-cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../.."
+cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../../.."
 root=${root:-$PWD/build/roots/no-root}
 home=/home/reader
 checkout=$home/raft
 
-usage() { sed -n '2,/^set/{s/^# \{0,1\}//;/^set/d;p}' tests/portability/no_root.sh; }
+usage() { sed -n '2,/^set/{s/^# \{0,1\}//;/^set/d;p}' tests/tools/portability/no_root.sh; }
 (($# > 0)) || set -- book exercise serve test
 for step; do
   case $step in
@@ -31,7 +31,7 @@ for step; do
 done
 
 # shellcheck source=root.sh
-source tests/portability/root.sh
+source tests/tools/portability/root.sh
 require_root_tools
 micromamba=$(command -v micromamba) ||
   { echo "micromamba is missing. Install it in a directory on PATH." >&2 && exit 1; }

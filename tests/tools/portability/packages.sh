@@ -3,9 +3,9 @@
 # the programs as an ordinary user with no compiler, builds a program against the library, and
 # removes them again.
 #
-#   tests/portability/packages.sh RELEASE            build the packages in one root of that release,
+#   tests/tools/portability/packages.sh RELEASE            build the packages in one root of that release,
 #                                                    such as trixie, and test them in another
-#   tests/portability/packages.sh RELEASE DIRECTORY  test the packages in DIRECTORY instead, such as
+#   tests/tools/portability/packages.sh RELEASE DIRECTORY  test the packages in DIRECTORY instead, such as
 #                                                    build/packages; they must be for that release
 #
 #   RAFT_ROOT        the root to build in (default: build/roots/RELEASE)
@@ -19,9 +19,9 @@ build_root=${RAFT_ROOT:+$(realpath -m "$RAFT_ROOT")}
 clean_root=${RAFT_CLEAN_ROOT:+$(realpath -m "$RAFT_CLEAN_ROOT")}
 packages=${2:+$(realpath -m "$2")}
 read -ra kinds <<<"${RAFT_PACKAGES:-programs library book}"
-cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../.."
+cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../../.."
 
-usage() { sed -n '2,/^set/{s/^# \{0,1\}//;/^set/d;p}' tests/portability/packages.sh; }
+usage() { sed -n '2,/^set/{s/^# \{0,1\}//;/^set/d;p}' tests/tools/portability/packages.sh; }
 case $#:${1:-} in
   1:-h | 1:--help) usage && exit ;;
   [12]:[a-z]*) release=$1 ;;
@@ -34,11 +34,11 @@ for kind in "${kinds[@]}"; do
 done
 
 # shellcheck source=root.sh
-source tests/portability/root.sh
+source tests/tools/portability/root.sh
 require_root_tools
 if [[ -z $packages ]]; then
   build_root=${build_root:-$PWD/build/roots/$release}
-  RAFT_ROOT=$build_root tests/portability/run.sh "$release" package "${kinds[@]}"
+  RAFT_ROOT=$build_root tests/tools/portability/run.sh "$release" package "${kinds[@]}"
   packages=$build_root/raft/build/packages
 fi
 declare -A files
@@ -57,8 +57,8 @@ root=$(mktemp -d "$clean_root.XXXXXX")
 trap 'rm -rf --one-file-system "$root"' EXIT
 cp -a "$clean_root/." "$root"
 mkdir "$root/srv/test"
-cp -r "${files[@]}" tests/package/outside examples/counter "$root/srv/test"
-cp --parents tests/package/installed_test.py tests/own_raft_pipe/election.py "$root/srv/test"
+cp -r "${files[@]}" tests/tools/package/outside examples/counter "$root/srv/test"
+cp --parents tests/tools/package/installed_test.py tests/exercises/own_raft_pipe/election.py "$root/srv/test"
 chmod -R a+rX "$root/srv/test"
 
 as_root() { run_in_root "$root" /srv/test DEBIAN_FRONTEND=noninteractive "$@"; }
@@ -72,7 +72,7 @@ apt_get() { # shows its output only if it fails
 test_programs() {
   if as_reader sh -c 'command -v c++ cmake'; then fail "the clean root has a compiler"; fi
   [[ -z $(find "$root/etc" "$root/var/lib" -name '*raftd*') ]] || fail "raftd was set up"
-  as_reader python3 -B /srv/test/tests/package/installed_test.py -v
+  as_reader python3 -B /srv/test/tests/tools/package/installed_test.py -v
 }
 
 test_library() {

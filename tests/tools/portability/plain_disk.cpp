@@ -1,5 +1,5 @@
 #include "plain/cluster/disk.h"
-#include "portability/fake_macos.h"
+#include "tools/portability/fake_macos.h"
 
 void replace_file_on_plain_disk(const std::string& name) {
   plain::PosixDisk disk;

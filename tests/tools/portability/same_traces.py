@@ -14,7 +14,7 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 TIMEOUT = 1800  # seconds; an emulator runs the longest scenarios slowly
 
 
@@ -36,7 +36,7 @@ def main() -> int:
                         help="shell words that start another raft, with its absolute path")
     options = parser.parse_args()
     scenarios = sorted(file.relative_to(ROOT)
-                       for folder in ("diagrams", "exercises", "tests/bugs", "tests/explorer")
+                       for folder in ("diagrams", "exercises", "tests/sim/bugs", "tests/sim/explorer")
                        for file in (ROOT / folder).rglob("*.raft"))
 
     def outcomes(command: list[str]) -> list[tuple[int, str | None]]:

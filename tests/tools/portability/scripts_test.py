@@ -135,7 +135,7 @@ class Database(InFolder):
             "Proto Recv-Q Send-Q  Local Address  Foreign Address  (state)", *sockets)))
         self.script("fake-server", '[ "$1" = 1 ] || exec sleep 600; echo "$RAFT_S1"')
         self.script("g++", 'cp "${0%/*}/fake-server" "$4"')
-        done = subprocess.run(["code/cli/database.sh", "6"], cwd=ROOT, capture_output=True,
+        done = subprocess.run(["code/tools/cli/database.sh", "6"], cwd=ROOT, capture_output=True,
                               env={**os.environ, "PATH": f"{self.folder}:{os.environ['PATH']}"},
                               encoding="utf-8", check=False)
         self.assertRegex(done.stderr, r"\AS1 has stopped:\n127\.0\.0\.1:\d+\n\Z")

@@ -62,7 +62,7 @@ def parse_unit(entry: dict[str, str]) -> Unit:
 
 
 def select_units(units: list[Unit], build: Path, patterns: list[str]) -> list[Unit]:
-    root = Path(__file__).resolve().parents[2]
+    root = Path(__file__).resolve().parents[3]
     left_out = (root / "my", build / "exercises" / "answers")
     selected: dict[object, Unit] = {}
     generating = [u for u in units if any(source.is_relative_to(build) for source in u.sources)]

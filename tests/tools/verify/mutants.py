@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import cached_property, partial
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 sys.path[:0] = [str(ROOT / "tests/plain"), str(ROOT / "docs/_ext"), str(ROOT / "exercises/tutor")]
 
 import code_edit  # noqa: E402

@@ -22,11 +22,11 @@ class Reports(unittest.TestCase):
     def setUp(self):
         top = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
         self.book, self.folder, self.scratch = top / "a book", top / "my [raft]", top / "tmp"
-        for name in ("code/learn", "code/plain", "tests/chapters"):
+        for name in ("code/tools/learn", "code/plain", "code/tools/verify"):
             shutil.copytree(ROOT / name, self.book / name)
         for file in (ROOT / "learn", ROOT / "code/chapter_versions.txt",
                      ROOT / "exercises/tutor/crash_handler.cpp",
-                     ROOT / "code/cli/plain_files.sh", *map(page_of, CHAPTERS)):
+                     ROOT / "code/tools/cli/plain_files.sh", *map(page_of, CHAPTERS)):
             (self.book / file.relative_to(ROOT)).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(file, self.book / file.relative_to(ROOT))
         self.learn = top / "link"
@@ -206,7 +206,7 @@ class Differences(unittest.TestCase):
         (folder / "a").write_text(book, encoding="utf-8")
         (folder / "b").write_text(reader, encoding="utf-8")
         return subprocess.check_output(
-            ["awk", "-f", ROOT / "tests/chapters/differences.awk", "side=book", "a", "side=reader",
+            ["awk", "-f", ROOT / "code/tools/verify/differences.awk", "side=book", "a", "side=reader",
              "b"], cwd=folder, env=os.environ | {"LC_ALL": "C"}, encoding="utf-8").splitlines()
 
     def test_comments_spacing_order_and_additions_do_not_count(self):
@@ -229,7 +229,7 @@ class Differences(unittest.TestCase):
 
 class Sources(unittest.TestCase):
     def test_every_named_heading_is_in_its_chapter(self):
-        sections = [found for file in (ROOT / "tests/chapters").glob("*.h") for found in
+        sections = [found for file in (ROOT / "code/tools/verify").glob("*.h") for found in
                     re.findall(r'(?i)section[({](\d+), "(.*?)"', file.read_text(encoding="utf-8"))]
         self.assertEqual({int(chapter) for chapter, _ in sections}, set(CHAPTERS))
         for chapter, heading in sections:
@@ -237,7 +237,7 @@ class Sources(unittest.TestCase):
             self.assertIn(heading, re.findall(r"(?m)^###? (.*)", text), f"chapter {chapter}")
 
     def test_every_next_command_names_a_scenario_and_sections_that_exist(self):
-        table = (ROOT / "tests/chapters/next_commands.txt").read_text(encoding="utf-8")
+        table = (ROOT / "code/tools/verify/next_commands.txt").read_text(encoding="utf-8")
         rows = [line.split("|") for line in table.splitlines() if line[:1].isdigit()]
         self.assertEqual(rows[-1][0].strip() + rows[-1][1].strip(), "13*")
         for _, pattern, command in rows:

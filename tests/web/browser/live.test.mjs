@@ -1,4 +1,4 @@
-// Real members, and the page that shows them at work (code/live).
+// Real members, and the page that shows them at work (code/web/live).
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';

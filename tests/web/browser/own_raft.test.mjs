@@ -7,7 +7,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { serve } from '../site/static_server.mjs';
+import { serve } from '../../book/site/static_server.mjs';
 import { faultsOf } from './access.mjs';
 import { book, emptyPage, missing, patience, source, visit, workshop } from './pages.mjs';
 

@@ -12,7 +12,7 @@ import { after, before, test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const here = dirname(fileURLToPath(import.meta.url));
-export const source = join(here, '..', '..');
+export const source = join(here, '../../..');
 const raft = process.env.RAFT ?? join(source, 'build', 'bin', 'raft');
 const chromium = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].find(
   (path) => existsSync(path),
@@ -22,7 +22,7 @@ const chromium = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/go
 export const missing = !chromium
   ? 'no browser: chromium is not installed'
   : !existsSync(join(here, 'node_modules', 'playwright-core'))
-    ? 'no browser: run npm ci in tests/browser'
+    ? 'no browser: run npm ci in tests/web/browser'
     : '';
 if (missing) console.log(missing);
 

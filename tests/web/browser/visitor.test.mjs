@@ -303,7 +303,7 @@ async function perform(page, step) {
   await push(button(page, action));
 }
 
-const challenges = readFileSync(join(source, 'code/playground/challenges.json'), 'utf8');
+const challenges = readFileSync(join(source, 'code/web/playground/challenges.json'), 'utf8');
 JSON.parse(challenges).forEach(({ folder }, i) => {
   for (const [device, options] of Object.entries(i === 0 ? { laptop, phone } : { laptop })) {
     visitor(`on a ${device}, clicks alone solve ${folder}`, options, async (page) => {

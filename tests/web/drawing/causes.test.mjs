@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { Causes } from '../../code/drawing/causes.js';
-import { storyOf } from '../../code/drawing/story.js';
+import { Causes } from '../../../code/web/drawing/causes.js';
+import { storyOf } from '../../../code/web/drawing/story.js';
 import { busyRun, run, scenarios } from './runs.mjs';
 
 for (const scenario of scenarios) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { contentsOf } from '../../code/drawing/contents.js';
+import { contentsOf } from '../../../code/web/drawing/contents.js';
 
 const envelope = { seq: 3, t: 0, kind: 'sent', msg: 1, from: 'S1', to: 'S2', term: 2, clock: [1] };
 const sent = (fields) => contentsOf({ ...envelope, ...fields, words: 'in words', quiet: true });

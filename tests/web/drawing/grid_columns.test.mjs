@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { gridColumns } from '../../code/drawing/grid_columns.js';
-import { Log } from '../../code/drawing/log.js';
+import { gridColumns } from '../../../code/web/drawing/grid_columns.js';
+import { Log } from '../../../code/web/drawing/log.js';
 
 const logOf = (terms) => new Log().put(1,
   terms.map((term, i) => ({ index: i + 1, term, kind: 'command', command: `x=${i + 1}` })));

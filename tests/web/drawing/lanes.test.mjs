@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { lanesOf, milestonesOf } from '../../code/drawing/lanes.js';
+import { lanesOf, milestonesOf } from '../../../code/web/drawing/lanes.js';
 import { modelOfText } from './runs.mjs';
 
 const model = modelOfText(`servers 3

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { layOut } from '../../code/drawing/layout.js';
-import { everyoneIn } from '../../code/drawing/trace.js';
+import { layOut } from '../../../code/web/drawing/layout.js';
+import { everyoneIn } from '../../../code/web/drawing/trace.js';
 import { run, scenarios } from './runs.mjs';
 
 const laidOut = (scenario, options) => {

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { layOut } from '../../code/drawing/layout.js';
-import { Stops } from '../../code/figure/stops.js';
+import { layOut } from '../../../code/web/drawing/layout.js';
+import { Stops } from '../../../code/web/figure/stops.js';
 import { modelOfText } from './runs.mjs';
 
 const names = ['S1', 'S2', 'S3', 'S4'];

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { Log, sameLog } from '../../code/drawing/log.js';
+import { Log, sameLog } from '../../../code/web/drawing/log.js';
 
 const entry = (index, term, command) => ({ index, term, kind: 'command', command });
 const commands = (log) => log.range(1).map(({ command }) => command);

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { connected } from '../../code/drawing/model.js';
-import { contentOf, entryText } from '../../code/drawing/words.js';
+import { connected } from '../../../code/web/drawing/model.js';
+import { contentOf, entryText } from '../../../code/web/drawing/words.js';
 import { modelOf, plain, run, scenarios } from './runs.mjs';
 
 const logOf = (state, name) => state.servers.get(name).log.range(1).map(entryText);

@@ -5,11 +5,11 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
-import { colours } from '../../code/drawing/palette.js';
+import { colours } from '../../../code/web/drawing/palette.js';
 
-const read = (file) => readFileSync(new URL(`../../code/${file}`, import.meta.url), 'utf8');
-const style = read('drawing/drawing.css');
-const figures = read('rendering/svg_style.cpp');
+const read = (file) => readFileSync(new URL(`../../../code/${file}`, import.meta.url), 'utf8');
+const style = read('web/drawing/drawing.css');
+const figures = read('analysis/rendering/svg_style.cpp');
 
 /** The palettes of a text, as maps from name to colour. */
 const palettes = (text) =>

@@ -7,11 +7,11 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { Model } from '../../code/drawing/model.js';
-import { parseTrace } from '../../code/drawing/trace.js';
-import { Recording } from '../../code/step_panel/recording.js';
+import { Model } from '../../../code/web/drawing/model.js';
+import { parseTrace } from '../../../code/web/drawing/trace.js';
+import { Recording } from '../../../code/web/step_panel/recording.js';
 
-export const source = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
+export const source = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 const raft = process.env.RAFT ?? join(source, 'build', 'bin', 'raft');
 
 /** The file that the program makes of a scenario, by its suffix. */

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { Model } from '../../code/drawing/model.js';
-import { Scene } from '../../code/drawing/scene.js';
-import { storyOf } from '../../code/drawing/story.js';
+import { Model } from '../../../code/web/drawing/model.js';
+import { Scene } from '../../../code/web/drawing/scene.js';
+import { storyOf } from '../../../code/web/drawing/story.js';
 
 const kinds = ['joined', 'joined', 'sent', 'sent', 'sent', 'delivered', 'lost'];
 const messages = [, , 1, 2, 3, 1, 2];

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { fitted, textWidth } from '../../code/drawing/measure.js';
-import { connected, Model } from '../../code/drawing/model.js';
-import { heightFor, placesOf, sizeFor } from '../../code/drawing/spots.js';
+import { fitted, textWidth } from '../../../code/web/drawing/measure.js';
+import { connected, Model } from '../../../code/web/drawing/model.js';
+import { heightFor, placesOf, sizeFor } from '../../../code/web/drawing/spots.js';
 
 const named = (count) => Array.from({ length: count }, (_, i) => `S${i + 1}`);
 const phone = { width: 390, height: 490 };

@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { momentOf } from '../../code/drawing/moment.js';
-import { decidingLine, sourceLines } from '../../code/step_panel/deciding_line.js';
-import { Origins } from '../../code/step_panel/origins.js';
-import { logChange } from '../../code/step_panel/value_parts.js';
+import { momentOf } from '../../../code/web/drawing/moment.js';
+import { decidingLine, sourceLines } from '../../../code/web/step_panel/deciding_line.js';
+import { Origins } from '../../../code/web/step_panel/origins.js';
+import { logChange } from '../../../code/web/step_panel/value_parts.js';
 import { busyRun, record, recordingOf } from './runs.mjs';
 
 function stepAt(scenario, time) {

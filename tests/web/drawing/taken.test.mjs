@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { Taken } from '../../code/drawing/taken.js';
+import { Taken } from '../../../code/web/drawing/taken.js';
 
 const box = (left, top, width = 10, height = 10) => ({
   left,

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { parseTrace } from '../../code/drawing/trace.js';
+import { parseTrace } from '../../../code/web/drawing/trace.js';
 import {
   commandText,
   entryText,
@@ -11,7 +11,7 @@ import {
   milliseconds,
   shortened,
   wrapped,
-} from '../../code/drawing/words.js';
+} from '../../../code/web/drawing/words.js';
 import { readPlayer, record, scenarios } from './runs.mjs';
 
 for (const scenario of scenarios) {

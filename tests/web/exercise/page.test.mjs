@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { asFile, fromFile, joined, ownRaftIn, today } from '../../code/tutor/progress.js';
-import { answered, answersIn } from '../../code/tutor/sheet.js';
+import { asFile, fromFile, joined, ownRaftIn, today } from '../../../code/web/exercise/progress.js';
+import { answered, answersIn } from '../../../code/web/exercise/sheet.js';
 
 const sheet = '# yes or no\nis it so =\n\nwho answers x=2 =\n';
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { defaultMoment, sceneEnd } from '../../code/figure/opening.js';
+import { defaultMoment, sceneEnd } from '../../../code/web/figure/opening.js';
 import { modelOfText } from '../drawing/runs.mjs';
 
 const election = 'timeout S1\ndeliver all\n';

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { momentOf } from '../../code/drawing/moment.js';
-import { Stops } from '../../code/figure/stops.js';
+import { momentOf } from '../../../code/web/drawing/moment.js';
+import { Stops } from '../../../code/web/figure/stops.js';
 import { run } from '../drawing/runs.mjs';
 
 const { model } = run('02-election/first-leader');

@@ -6,8 +6,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
-sys.path[:0] = [str(ROOT / "code/playground"), str(ROOT / "docs/_ext")]
+ROOT = Path(__file__).resolve().parents[3]
+sys.path[:0] = [str(ROOT / "code/web/playground"), str(ROOT / "docs/_ext")]
 
 import assemble  # noqa: E402
 
@@ -43,7 +43,7 @@ class Pieces(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.root = Path(folder.name)
-        (self.root / "code/bugs").mkdir(parents=True)
+        (self.root / "code/sim/bugs").mkdir(parents=True)
         (self.root / "code/part.h").write_text(HEADER, encoding="utf-8")
 
     def piece(self, name, words=""):

@@ -1,15 +1,15 @@
 /// @file
 /// What the page is told that there is to choose from, as JSON.
 
-#include "playground/catalogue_state.h"
+#include "web/playground/catalogue_state.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <nlohmann/json.hpp>
 
-#include "bugs/bugs.h"
-#include "simulation/catalogue.h"
+#include "sim/bugs/bugs.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 namespace {

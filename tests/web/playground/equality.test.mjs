@@ -85,7 +85,7 @@ describe('The module and the program', () => {
 
   it('run the scenario of each known bug alike, with the bug', () => {
     for (const { name } of stage.bugs()) {
-      const scenario = `tests/bugs/${name}.raft`;
+      const scenario = `tests/sim/bugs/${name}.raft`;
       const lines = stage.openWithBug(name, readFileSync(join(root, scenario), 'utf8'));
       assertSame(scenario, lines, native(scenario, '', '', name));
     }

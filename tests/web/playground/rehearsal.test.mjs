@@ -1,7 +1,7 @@
 // What the page's JavaScript makes of the module: acting, going back, forking, editing.
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
-import { Rehearsal } from '../../code/playground/rehearsal.js';
+import { Rehearsal } from '../../../code/web/playground/rehearsal.js';
 import { openStage } from './stage.mjs';
 
 const elected = 'servers 3\nnode raft\n\ntimeout S1\ndeliver all\n';

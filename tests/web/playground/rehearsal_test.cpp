@@ -1,4 +1,4 @@
-#include "playground/rehearsal.h"
+#include "web/playground/rehearsal.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -8,9 +8,9 @@
 #include <fstream>
 #include <sstream>
 
-#include "core/random.h"
-#include "rendering/transcript.h"
-#include "trace/json_lines.h"
+#include "analysis/rendering/transcript.h"
+#include "analysis/trace/json_lines.h"
+#include "raft/core/random.h"
 
 namespace raft::rehearsal_test {
 namespace {

@@ -1,7 +1,7 @@
 /// @file
 /// What the page is told of a rehearsal, as JSON.
 
-#include "playground/stage_state.h"
+#include "web/playground/stage_state.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { runOf } from '../../code/playground/trial_run.js';
+import { runOf } from '../../../code/web/playground/trial_run.js';
 import { openStage, root } from './stage.mjs';
 
 const scenario = readFileSync(join(root, 'diagrams/trials/lost-booking.raft'), 'utf8');

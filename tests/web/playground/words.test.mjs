@@ -4,12 +4,12 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { actingAt } from '../../code/playground/acting.js';
-import { messageActions, proposal } from '../../code/playground/actions.js';
-import { withBeginning } from '../../code/playground/beginning.js';
-import { lineOf, moved, otherSide } from '../../code/playground/groups.js';
-import { Rehearsal } from '../../code/playground/rehearsal.js';
-import { fragmentOf, scenarioOf } from '../../code/playground/share.js';
+import { actingAt } from '../../../code/web/playground/acting.js';
+import { messageActions, proposal } from '../../../code/web/playground/actions.js';
+import { withBeginning } from '../../../code/web/playground/beginning.js';
+import { lineOf, moved, otherSide } from '../../../code/web/playground/groups.js';
+import { Rehearsal } from '../../../code/web/playground/rehearsal.js';
+import { fragmentOf, scenarioOf } from '../../../code/web/playground/share.js';
 import './deflate_raw.mjs';
 import { build, openStage } from './stage.mjs';
 
@@ -74,7 +74,7 @@ test('every piece that the table names is in the page, with its real lines', () 
     .flatMap(({ show }) => Object.keys(show));
   for (const name of named) {
     const { file, line, text } = pieces[name];
-    const source = readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8').split('\n');
+    const source = readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8').split('\n');
     assert.equal(source[line - 1].trim(), text.split('\n')[0].trim(), name);
   }
 });

@@ -82,7 +82,7 @@ function mark_functions(    i) {
   # has. If the two tables had one name, the linker would keep only one of them.
   table = (ENVIRON["RULES"] == "" ? "marks_of_" : "readers_marks_of_") ENVIRON["NAME"]
   gsub(/[^A-Za-z0-9]/, "_", table)
-  print "#ifndef " toupper(table) "\n#define " toupper(table) "\n#include \"trace/marks.h\""
+  print "#ifndef " toupper(table) "\n#define " toupper(table) "\n#include \"analysis/trace/marks.h\""
   print "namespace " table " {\nusing enum ::raft::marks::SiteKind;"
   for (i = 1; i <= tokens; i++) i = declaration(i)
   print "}\n#endif"

@@ -1,16 +1,16 @@
 // `raft bugs`: lists the bugs, or tells all of one.
 
-#include "bugs/bugs.h"
+#include "sim/bugs/bugs.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
-#include "cli/commands/command.h"
-#include "cli/console/as_typed.h"
-#include "cli/files/installation.h"
-#include "text/counted.h"
+#include "analysis/text/counted.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/console/as_typed.h"
+#include "tools/cli/files/installation.h"
 
 namespace raft {
 namespace {
@@ -57,7 +57,7 @@ std::string who_finds(const Bug& bug) {
 }
 
 std::string how_to_see(const Bug& bug) {
-  return as_typed(fmt::format("raft run tests/bugs/{}.raft --bug {}", bug.name, bug.name)) +
+  return as_typed(fmt::format("raft run tests/sim/bugs/{}.raft --bug {}", bug.name, bug.name)) +
          "\n  " + as_typed("raft campaign --bug " + bug.name);
 }
 
@@ -68,7 +68,7 @@ void print_card(const Bug& bug, const Screen& screen) {
   fmt::print("\n");
   print_block(screen, "replaces", indent, fmt::format("{}", fmt::join(bug.replaces, ", ")));
   print_block(screen, "with", indent,
-              fmt::format("{} in code/bugs/{}.h", fmt::join(bug.parts, " and "), bug.group));
+              fmt::format("{} in code/sim/bugs/{}.h", fmt::join(bug.parts, " and "), bug.group));
   print_block(screen, "breaks", indent, fmt::format("{}", fmt::join(bug.breaks, ", ")));
   print_block(screen, "from", indent, bug.origin);
   print_block(screen, "found", indent, who_finds(bug));
@@ -97,7 +97,7 @@ Examples:
       List all bugs by group.
   raft bugs vote-not-saved
       Show what this bug does, where it comes from and how to reproduce it.
-  raft run tests/bugs/compares-both.raft --bug compares-both
+  raft run tests/sim/bugs/compares-both.raft --bug compares-both
       Run a scenario that exposes a bug.
   raft shell --bug votes-twice
       Control a cluster that has a bug.)";

@@ -1,7 +1,7 @@
 // `raft campaign`: draws thousands of scenarios and runs them, until one fails; then makes that one
 // short.
 
-#include "campaign/campaign.h"
+#include "sim/campaign/campaign.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -13,25 +13,25 @@
 #include <utility>
 #include <vector>
 
-#include "campaign/shorten.h"
-#include "cli/commands/command.h"
-#include "cli/console/as_typed.h"
-#include "cli/console/book_comparison.h"
-#include "cli/console/campaign_progress.h"
-#include "cli/console/campaign_table.h"
-#include "cli/console/crash_replay.h"
-#include "cli/console/diagnosis_text.h"
-#include "cli/console/interrupt.h"
-#include "cli/console/node_choice.h"
-#include "cli/console/reader_program.h"
-#include "cli/console/run_diagnosis.h"
-#include "cli/console/shell_word.h"
-#include "cli/files/installation.h"
-#include "cli/files/player_page.h"
-#include "cli/files/whole_file.h"
-#include "invariants/report.h"
-#include "text/counted.h"
-#include "text/lines.h"
+#include "analysis/invariants/report.h"
+#include "analysis/text/counted.h"
+#include "analysis/text/lines.h"
+#include "sim/campaign/shorten.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/console/as_typed.h"
+#include "tools/cli/console/book_comparison.h"
+#include "tools/cli/console/campaign_progress.h"
+#include "tools/cli/console/campaign_table.h"
+#include "tools/cli/console/crash_replay.h"
+#include "tools/cli/console/diagnosis_text.h"
+#include "tools/cli/console/interrupt.h"
+#include "tools/cli/console/node_choice.h"
+#include "tools/cli/console/reader_program.h"
+#include "tools/cli/console/run_diagnosis.h"
+#include "tools/cli/console/shell_word.h"
+#include "tools/cli/files/installation.h"
+#include "tools/cli/files/player_page.h"
+#include "tools/cli/files/whole_file.h"
 
 namespace raft {
 namespace {

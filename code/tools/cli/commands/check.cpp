@@ -7,13 +7,13 @@
 #include <chrono>
 #include <optional>
 
-#include "cli/commands/command.h"
-#include "cli/files/whole_file.h"
-#include "linearizability/client_overlap.h"
-#include "linearizability/history_file.h"
-#include "linearizability/window_timeline.h"
-#include "text/counted.h"
-#include "text/readable.h"
+#include "analysis/linearizability/client_overlap.h"
+#include "analysis/linearizability/history_file.h"
+#include "analysis/linearizability/window_timeline.h"
+#include "analysis/text/counted.h"
+#include "analysis/text/readable.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/files/whole_file.h"
 
 namespace raft {
 namespace {

@@ -1,4 +1,4 @@
-#include "cli/commands/command.h"
+#include "tools/cli/commands/command.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,7 +7,7 @@
 #include <charconv>
 #include <system_error>
 
-#include "cli/files/installation.h"
+#include "tools/cli/files/installation.h"
 
 namespace raft {
 

@@ -12,11 +12,11 @@
 #include <utility>
 #include <vector>
 
-#include "cli/commands/command_line.h"
-#include "cli/console/exit_code.h"
-#include "cli/console/node_choice.h"
-#include "cli/console/refuse.h"
-#include "cli/console/screen.h"
+#include "tools/cli/commands/command_line.h"
+#include "tools/cli/console/exit_code.h"
+#include "tools/cli/console/node_choice.h"
+#include "tools/cli/console/refuse.h"
+#include "tools/cli/console/screen.h"
 
 namespace raft {
 

@@ -1,16 +1,16 @@
-#include "cli/commands/command_line.h"
+#include "tools/cli/commands/command_line.h"
 
 #include <fmt/format.h>
 
 #include <cstdio>
 
-#include "cli/commands/command.h"
-#include "cli/console/as_typed.h"
-#include "cli/console/program_errors.h"
-#include "cli/console/reader_program.h"
-#include "cli/files/installation.h"
-#include "cli/files/whole_file.h"
-#include "text/nearest_word.h"
+#include "analysis/text/nearest_word.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/console/as_typed.h"
+#include "tools/cli/console/program_errors.h"
+#include "tools/cli/console/reader_program.h"
+#include "tools/cli/files/installation.h"
+#include "tools/cli/files/whole_file.h"
 
 namespace raft {
 namespace {

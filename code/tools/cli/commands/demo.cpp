@@ -4,11 +4,11 @@
 
 #include <array>
 
-#include "cli/commands/command.h"
-#include "cli/commands/demos.h"
-#include "cli/console/reader_program.h"
-#include "cli/files/trace_file.h"
-#include "text/nearest_word.h"
+#include "analysis/text/nearest_word.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/commands/demos.h"
+#include "tools/cli/console/reader_program.h"
+#include "tools/cli/files/trace_file.h"
 
 namespace raft {
 namespace {

@@ -2,7 +2,7 @@
 /// @file
 /// The demos, one a chapter: chapters/NN-slug/demo.cpp. Each returns what Telling::end returns.
 
-#include "cli/console/telling.h"
+#include "tools/cli/console/telling.h"
 
 namespace raft {
 

@@ -4,10 +4,10 @@
 
 #include <string>
 
-#include "cli/commands/command.h"
-#include "cli/commands/exercise_file.h"
-#include "cli/files/installation.h"
-#include "tutor/judge.h"
+#include "sim/tutor/judge.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/commands/exercise_file.h"
+#include "tools/cli/files/installation.h"
 
 namespace raft {
 namespace {

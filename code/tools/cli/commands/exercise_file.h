@@ -7,9 +7,9 @@
 #include <string>
 #include <string_view>
 
-#include "cli/console/exit_code.h"
-#include "cli/console/refuse.h"
-#include "cli/files/whole_file.h"
+#include "tools/cli/console/exit_code.h"
+#include "tools/cli/console/refuse.h"
+#include "tools/cli/files/whole_file.h"
 
 namespace raft {
 

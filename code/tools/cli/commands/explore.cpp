@@ -7,28 +7,28 @@
 #include <string_view>
 #include <utility>
 
-#include "cli/commands/command.h"
-#include "cli/console/as_typed.h"
-#include "cli/console/book_comparison.h"
-#include "cli/console/crash_replay.h"
-#include "cli/console/diagnosis_text.h"
-#include "cli/console/explore_progress.h"
-#include "cli/console/interrupt.h"
-#include "cli/console/node_choice.h"
-#include "cli/console/reader_program.h"
-#include "cli/console/shell_word.h"
-#include "cli/files/installation.h"
-#include "cli/files/scenario_files.h"
-#include "cli/files/trace_file.h"
-#include "cli/files/whole_file.h"
-#include "explorer/beginning.h"
-#include "explorer/counterexample.h"
-#include "explorer/search.h"
-#include "invariants/invariant.h"
-#include "invariants/report.h"
-#include "scenario/scenario_run.h"
-#include "text/counted.h"
-#include "text/lines.h"
+#include "analysis/invariants/invariant.h"
+#include "analysis/invariants/report.h"
+#include "analysis/text/counted.h"
+#include "analysis/text/lines.h"
+#include "sim/explorer/beginning.h"
+#include "sim/explorer/counterexample.h"
+#include "sim/explorer/search.h"
+#include "sim/scenario/scenario_run.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/console/as_typed.h"
+#include "tools/cli/console/book_comparison.h"
+#include "tools/cli/console/crash_replay.h"
+#include "tools/cli/console/diagnosis_text.h"
+#include "tools/cli/console/explore_progress.h"
+#include "tools/cli/console/interrupt.h"
+#include "tools/cli/console/node_choice.h"
+#include "tools/cli/console/reader_program.h"
+#include "tools/cli/console/shell_word.h"
+#include "tools/cli/files/installation.h"
+#include "tools/cli/files/scenario_files.h"
+#include "tools/cli/files/trace_file.h"
+#include "tools/cli/files/whole_file.h"
 
 namespace raft {
 namespace {
@@ -290,7 +290,7 @@ Examples:
   raft explore --node compaction --servers 2 --terms 1 --entries 1 \
           --snapshots 1 --crashes 1
       Check recovery from a power failure at every point.
-  raft explore --from tests/explorer/change-begun.raft --terms 3 \
+  raft explore --from tests/sim/explorer/change-begun.raft --terms 3 \
           --changes 1 --newcomers 0
       Start from the final state of a scenario.
 

@@ -1,18 +1,18 @@
 // `raft judge`: checks what real members have recorded against the invariants.
 
-#include "invariants/judge.h"
+#include "analysis/invariants/judge.h"
 
 #include <fmt/format.h>
 
 #include <string>
 #include <vector>
 
-#include "cli/commands/command.h"
-#include "cli/files/installation.h"
-#include "cli/files/trace_file.h"
-#include "invariants/report.h"
-#include "text/counted.h"
-#include "trace/merge.h"
+#include "analysis/invariants/report.h"
+#include "analysis/text/counted.h"
+#include "analysis/trace/merge.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/files/installation.h"
+#include "tools/cli/files/trace_file.h"
 
 namespace raft {
 namespace {

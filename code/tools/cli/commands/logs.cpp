@@ -15,17 +15,17 @@
 #include <string>
 #include <system_error>
 
-#include "cli/commands/command_line.h"
-#include "cli/console/as_typed.h"
-#include "cli/console/exit_code.h"
-#include "cli/console/refuse.h"
-#include "cli/console/shell_word.h"
-#include "cli/files/whole_file.h"
-#include "log_analysis/parser.h"
-#include "log_analysis/practice.h"
-#include "log_analysis/report.h"
-#include "log_analysis/scenario.h"
-#include "text/parse_integer.h"
+#include "analysis/log_analysis/parser.h"
+#include "analysis/log_analysis/practice.h"
+#include "analysis/log_analysis/report.h"
+#include "analysis/log_analysis/scenario.h"
+#include "analysis/text/parse_integer.h"
+#include "tools/cli/commands/command_line.h"
+#include "tools/cli/console/as_typed.h"
+#include "tools/cli/console/exit_code.h"
+#include "tools/cli/console/refuse.h"
+#include "tools/cli/console/shell_word.h"
+#include "tools/cli/files/whole_file.h"
 
 namespace raft {
 namespace {

@@ -13,17 +13,17 @@
 #include <string_view>
 #include <utility>
 
-#include "cli/commands/command.h"
-#include "cli/console/as_typed.h"
-#include "cli/console/shell_word.h"
-#include "cli/files/installation.h"
-#include "cli/files/scenario_files.h"
-#include "invariants/invariant.h"
-#include "scenario/scenario_run.h"
-#include "simulation/catalogue.h"
-#include "simulation/liveness_demand.h"
-#include "text/counted.h"
-#include "text/readable.h"
+#include "analysis/invariants/invariant.h"
+#include "analysis/text/counted.h"
+#include "analysis/text/readable.h"
+#include "sim/scenario/scenario_run.h"
+#include "sim/simulation/catalogue.h"
+#include "sim/simulation/liveness_demand.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/console/as_typed.h"
+#include "tools/cli/console/shell_word.h"
+#include "tools/cli/files/installation.h"
+#include "tools/cli/files/scenario_files.h"
 
 namespace raft {
 namespace {

@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/commands/command.h"
-#include "cli/console/as_typed.h"
-#include "cli/files/installation.h"
-#include "simulation/catalogue.h"
+#include "sim/simulation/catalogue.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/console/as_typed.h"
+#include "tools/cli/files/installation.h"
 
 namespace raft {
 namespace {

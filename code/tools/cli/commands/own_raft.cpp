@@ -1,9 +1,9 @@
 // `raft own-raft`: grades a Raft that is written in any language.
 
 #include <fmt/format.h>
-#include <pipe_grader.h>
 
-#include "cli/commands/command.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/commands/pipe_grader.h"
 
 namespace raft {
 namespace {

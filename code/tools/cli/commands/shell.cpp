@@ -1,19 +1,19 @@
 // `raft shell`: the scenario language, typed line by line.
 
-#include "cli/console/shell.h"
+#include "tools/cli/console/shell.h"
 
 #include <fmt/format.h>
 
 #include <cstdio>
 
-#include "cli/commands/command.h"
-#include "cli/console/line_reader.h"
-#include "cli/console/reader_program.h"
-#include "cli/files/input_limit.h"
-#include "cli/files/installation.h"
-#include "simulation/catalogue.h"
-#include "simulation/step_scope.h"
-#include "text/counted.h"
+#include "analysis/text/counted.h"
+#include "sim/simulation/catalogue.h"
+#include "sim/simulation/step_scope.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/console/line_reader.h"
+#include "tools/cli/console/reader_program.h"
+#include "tools/cli/files/input_limit.h"
+#include "tools/cli/files/installation.h"
 
 namespace raft {
 namespace {

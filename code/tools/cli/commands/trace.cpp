@@ -10,17 +10,17 @@
 #include <utility>
 #include <vector>
 
-#include "cli/commands/command.h"
-#include "cli/console/run_table.h"
-#include "cli/files/player_page.h"
-#include "cli/files/trace_file.h"
-#include "cli/files/whole_file.h"
-#include "linearizability/client_history.h"
-#include "linearizability/history_lines.h"
-#include "rendering/perfetto.h"
-#include "rendering/shiviz.h"
-#include "rendering/svg.h"
-#include "rendering/transcript.h"
+#include "analysis/linearizability/client_history.h"
+#include "analysis/linearizability/history_lines.h"
+#include "analysis/rendering/perfetto.h"
+#include "analysis/rendering/shiviz.h"
+#include "analysis/rendering/svg.h"
+#include "analysis/rendering/transcript.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/console/run_table.h"
+#include "tools/cli/files/player_page.h"
+#include "tools/cli/files/trace_file.h"
+#include "tools/cli/files/whole_file.h"
 
 namespace raft {
 namespace {

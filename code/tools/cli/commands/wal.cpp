@@ -5,9 +5,9 @@
 #include <filesystem>
 #include <utility>
 
-#include "cli/commands/command.h"
-#include "cli/console/wal_listing.h"
-#include "storage/file_disk.h"
+#include "raft/storage/file_disk.h"
+#include "tools/cli/commands/command.h"
+#include "tools/cli/console/wal_listing.h"
 
 namespace raft {
 namespace {

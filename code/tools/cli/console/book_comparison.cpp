@@ -1,4 +1,4 @@
-#include "cli/console/book_comparison.h"
+#include "tools/cli/console/book_comparison.h"
 
 #include <fmt/format.h>
 
@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "simulation/liveness_demand.h"
+#include "sim/simulation/liveness_demand.h"
 
 namespace raft {
 namespace {

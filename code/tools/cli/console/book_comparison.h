@@ -7,9 +7,9 @@
 #include <string>
 #include <string_view>
 
-#include "cli/console/reader_program.h"
-#include "invariants/violation.h"
-#include "scenario/scenario_run.h"
+#include "analysis/invariants/violation.h"
+#include "sim/scenario/scenario_run.h"
+#include "tools/cli/console/reader_program.h"
 
 namespace raft {
 

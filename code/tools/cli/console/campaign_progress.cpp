@@ -1,4 +1,4 @@
-#include "cli/console/campaign_progress.h"
+#include "tools/cli/console/campaign_progress.h"
 
 #include <fmt/format.h>
 

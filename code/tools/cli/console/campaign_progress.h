@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <string>
 
-#include "campaign/campaign.h"
-#include "cli/console/screen.h"
-#include "cli/console/written_over.h"
+#include "sim/campaign/campaign.h"
+#include "tools/cli/console/screen.h"
+#include "tools/cli/console/written_over.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "cli/console/campaign_table.h"
+#include "tools/cli/console/campaign_table.h"
 
 #include <fmt/format.h>
 
@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "campaign/background_fault.h"
-#include "campaign/trouble.h"
-#include "cli/console/node_choice.h"
+#include "sim/campaign/background_fault.h"
+#include "sim/campaign/trouble.h"
+#include "tools/cli/console/node_choice.h"
 
 namespace raft {
 namespace {

@@ -4,9 +4,9 @@
 
 #include <string>
 
-#include "campaign/campaign.h"
-#include "campaign/shorten.h"
-#include "cli/console/screen.h"
+#include "sim/campaign/campaign.h"
+#include "sim/campaign/shorten.h"
+#include "tools/cli/console/screen.h"
 
 namespace raft {
 

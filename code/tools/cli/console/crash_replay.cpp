@@ -1,16 +1,16 @@
-#include "cli/console/crash_replay.h"
+#include "tools/cli/console/crash_replay.h"
 
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/console/diagnosis_text.h"
-#include "cli/console/reader_program.h"
-#include "cli/files/trace_file.h"
+#include "tools/cli/console/diagnosis_text.h"
+#include "tools/cli/console/reader_program.h"
+#include "tools/cli/files/trace_file.h"
 
 namespace raft {
 namespace {
 
-// code/learn/mine_reports.sh replaces the text once it has examined the stack.
+// code/tools/learn/mine_reports.sh replaces the text once it has examined the stack.
 RunFailure crash_at_end(const Trace& run) {
   const auto* stop = std::get_if<trace::Stopped>(&run.events.back().what);
   const bool loops = stop != nullptr && stop->why.ends_with("loop");

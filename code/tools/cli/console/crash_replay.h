@@ -7,8 +7,8 @@
 #include <string>
 #include <utility>
 
-#include "cli/files/diagnosis.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "tools/cli/files/diagnosis.h"
 
 namespace raft {
 

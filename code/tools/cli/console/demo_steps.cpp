@@ -1,4 +1,4 @@
-#include "cli/console/demo_steps.h"
+#include "tools/cli/console/demo_steps.h"
 
 #include <chrono>
 #include <cstddef>

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "simulation/stage.h"
+#include "sim/simulation/stage.h"
 
 namespace raft::demo {
 

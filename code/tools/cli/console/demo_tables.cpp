@@ -1,15 +1,15 @@
-#include "cli/console/demo_tables.h"
+#include "tools/cli/console/demo_tables.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "cli/console/run_table.h"
-#include "cli/console/telling.h"
-#include "rendering/words.h"
-#include "text/lines.h"
-#include "text/readable.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/lines.h"
+#include "analysis/text/readable.h"
+#include "tools/cli/console/run_table.h"
+#include "tools/cli/console/telling.h"
 
 namespace raft::demo {
 namespace {

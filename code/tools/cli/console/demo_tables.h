@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/console/screen.h"
-#include "simulation/stage.h"
+#include "sim/simulation/stage.h"
+#include "tools/cli/console/screen.h"
 
 namespace raft::demo {
 

@@ -1,4 +1,4 @@
-#include "cli/console/diagnosis_text.h"
+#include "tools/cli/console/diagnosis_text.h"
 
 #include <fmt/format.h>
 
@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "text/counted.h"
-#include "text/readable.h"
+#include "analysis/text/counted.h"
+#include "analysis/text/readable.h"
 
 namespace raft {
 namespace {

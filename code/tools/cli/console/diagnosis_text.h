@@ -5,8 +5,8 @@
 #include <chrono>
 #include <string>
 
-#include "cli/console/screen.h"
-#include "cli/files/diagnosis.h"
+#include "tools/cli/console/screen.h"
+#include "tools/cli/files/diagnosis.h"
 
 namespace raft {
 

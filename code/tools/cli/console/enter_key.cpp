@@ -1,4 +1,4 @@
-#include "cli/console/enter_key.h"
+#include "tools/cli/console/enter_key.h"
 
 #include <fmt/format.h>
 #include <unistd.h>

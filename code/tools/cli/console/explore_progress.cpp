@@ -1,12 +1,12 @@
-#include "cli/console/explore_progress.h"
+#include "tools/cli/console/explore_progress.h"
 
 #include <fmt/format.h>
 
 #include <cstdint>
 #include <string>
 
-#include "cli/console/interrupt.h"
-#include "text/counted.h"
+#include "analysis/text/counted.h"
+#include "tools/cli/console/interrupt.h"
 
 namespace raft {
 

@@ -5,9 +5,9 @@
 
 #include <chrono>
 
-#include "cli/console/screen.h"
-#include "cli/console/written_over.h"
-#include "explorer/search.h"
+#include "sim/explorer/search.h"
+#include "tools/cli/console/screen.h"
+#include "tools/cli/console/written_over.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "cli/console/interrupt.h"
+#include "tools/cli/console/interrupt.h"
 
 #include <atomic>
 

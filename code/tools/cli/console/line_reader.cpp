@@ -1,4 +1,4 @@
-#include "cli/console/line_reader.h"
+#include "tools/cli/console/line_reader.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -15,7 +15,7 @@
 #include <memory>
 #include <utility>
 
-#include "cli/files/input_limit.h"
+#include "tools/cli/files/input_limit.h"
 
 namespace raft {
 namespace {

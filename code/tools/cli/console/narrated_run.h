@@ -11,9 +11,9 @@
 #include <string>
 #include <variant>
 
-#include "cli/console/scene.h"
-#include "cli/console/telling.h"
-#include "simulation/stage.h"
+#include "sim/simulation/stage.h"
+#include "tools/cli/console/scene.h"
+#include "tools/cli/console/telling.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "cli/console/node_choice.h"
+#include "tools/cli/console/node_choice.h"
 
 #include <fmt/format.h>
 
@@ -6,8 +6,8 @@
 #include <sstream>
 #include <vector>
 
-#include "bugs/bugs.h"
-#include "invariants/rules.h"
+#include "analysis/invariants/rules.h"
+#include "sim/bugs/bugs.h"
 
 namespace raft {
 

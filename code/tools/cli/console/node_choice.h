@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "simulation/catalogue.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft {
 

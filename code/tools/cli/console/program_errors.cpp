@@ -1,4 +1,4 @@
-#include "cli/console/program_errors.h"
+#include "tools/cli/console/program_errors.h"
 
 #include <cerrno>
 #include <cstdio>
@@ -7,7 +7,7 @@
 #include <new>
 #include <system_error>
 
-#include "cli/console/exit_code.h"
+#include "tools/cli/console/exit_code.h"
 
 namespace raft {
 namespace {

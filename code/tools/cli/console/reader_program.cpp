@@ -1,4 +1,4 @@
-#include "cli/console/reader_program.h"
+#include "tools/cli/console/reader_program.h"
 
 #include <fmt/format.h>
 
@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "cli/console/muted_output.h"
-#include "simulation/replace_node_type.h"
+#include "sim/simulation/replace_node_type.h"
+#include "tools/cli/console/muted_output.h"
 
 namespace raft {
 namespace {

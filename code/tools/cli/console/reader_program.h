@@ -10,9 +10,9 @@
 #include <string>
 #include <string_view>
 
-#include "cli/files/diagnosis.h"
-#include "simulation/catalogue.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "sim/simulation/catalogue.h"
+#include "tools/cli/files/diagnosis.h"
 
 namespace raft {
 

@@ -1,9 +1,9 @@
-#include "cli/console/refuse.h"
+#include "tools/cli/console/refuse.h"
 
 #include <cstdio>
 
-#include "cli/console/as_typed.h"
-#include "cli/console/exit_code.h"
+#include "tools/cli/console/as_typed.h"
+#include "tools/cli/console/exit_code.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "cli/console/run_diagnosis.h"
+#include "tools/cli/console/run_diagnosis.h"
 
 #include <fmt/format.h>
 
@@ -10,14 +10,14 @@
 #include <span>
 #include <variant>
 
-#include "cli/console/book_comparison.h"
-#include "cli/console/muted_output.h"
-#include "cli/console/reader_program.h"
-#include "cli/console/stall.h"
-#include "scenario/scenario_printer.h"
-#include "scenario/shrink.h"
-#include "simulation/liveness_demand.h"
-#include "text/readable.h"
+#include "analysis/text/readable.h"
+#include "sim/scenario/scenario_printer.h"
+#include "sim/scenario/shrink.h"
+#include "sim/simulation/liveness_demand.h"
+#include "tools/cli/console/book_comparison.h"
+#include "tools/cli/console/muted_output.h"
+#include "tools/cli/console/reader_program.h"
+#include "tools/cli/console/stall.h"
 
 namespace raft {
 namespace {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/files/diagnosis.h"
-#include "scenario/scenario_run.h"
+#include "sim/scenario/scenario_run.h"
+#include "tools/cli/files/diagnosis.h"
 
 namespace raft {
 

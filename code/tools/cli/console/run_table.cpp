@@ -1,12 +1,12 @@
-#include "cli/console/run_table.h"
+#include "tools/cli/console/run_table.h"
 
 #include <algorithm>
 #include <string_view>
 #include <vector>
 
-#include "rendering/terminal.h"
-#include "text/lines.h"
-#include "trace/replay.h"
+#include "analysis/rendering/terminal.h"
+#include "analysis/text/lines.h"
+#include "analysis/trace/replay.h"
 
 namespace raft {
 namespace {

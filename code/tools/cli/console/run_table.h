@@ -6,9 +6,9 @@
 #include <cstddef>
 #include <string>
 
-#include "cli/console/screen.h"
-#include "rendering/detail.h"
-#include "trace/event.h"
+#include "analysis/rendering/detail.h"
+#include "analysis/trace/event.h"
+#include "tools/cli/console/screen.h"
 
 namespace raft {
 

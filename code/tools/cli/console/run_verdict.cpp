@@ -1,4 +1,4 @@
-#include "cli/console/run_verdict.h"
+#include "tools/cli/console/run_verdict.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -6,19 +6,19 @@
 #include <cstddef>
 #include <vector>
 
-#include "cli/console/as_typed.h"
-#include "cli/console/book_comparison.h"
-#include "cli/console/diagnosis_text.h"
-#include "cli/console/muted_output.h"
-#include "cli/console/node_choice.h"
-#include "cli/console/reader_program.h"
-#include "cli/console/run_diagnosis.h"
-#include "cli/console/shell_word.h"
-#include "cli/files/installation.h"
-#include "invariants/report.h"
-#include "rendering/words.h"
-#include "scenario/why_it_broke.h"
-#include "text/counted.h"
+#include "analysis/invariants/report.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/counted.h"
+#include "sim/scenario/why_it_broke.h"
+#include "tools/cli/console/as_typed.h"
+#include "tools/cli/console/book_comparison.h"
+#include "tools/cli/console/diagnosis_text.h"
+#include "tools/cli/console/muted_output.h"
+#include "tools/cli/console/node_choice.h"
+#include "tools/cli/console/reader_program.h"
+#include "tools/cli/console/run_diagnosis.h"
+#include "tools/cli/console/shell_word.h"
+#include "tools/cli/files/installation.h"
 
 namespace raft {
 namespace {

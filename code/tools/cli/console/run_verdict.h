@@ -4,10 +4,10 @@
 
 #include <string>
 
-#include "cli/console/screen.h"
-#include "cli/console/seed_runs.h"
-#include "cli/files/diagnosis.h"
-#include "scenario/scenario_run.h"
+#include "sim/scenario/scenario_run.h"
+#include "tools/cli/console/screen.h"
+#include "tools/cli/console/seed_runs.h"
+#include "tools/cli/files/diagnosis.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "cli/console/scene.h"
+#include "tools/cli/console/scene.h"
 
 #include <fmt/format.h>
 
@@ -6,14 +6,14 @@
 #include <array>
 #include <utility>
 
-#include "cli/console/crash_replay.h"
-#include "cli/console/diagnosis_text.h"
-#include "cli/console/enter_key.h"
-#include "cli/console/exit_code.h"
-#include "cli/console/reader_program.h"
-#include "cli/console/refuse.h"
-#include "cli/console/server_table.h"
-#include "cli/files/trace_file.h"
+#include "tools/cli/console/crash_replay.h"
+#include "tools/cli/console/diagnosis_text.h"
+#include "tools/cli/console/enter_key.h"
+#include "tools/cli/console/exit_code.h"
+#include "tools/cli/console/reader_program.h"
+#include "tools/cli/console/refuse.h"
+#include "tools/cli/console/server_table.h"
+#include "tools/cli/files/trace_file.h"
 
 namespace raft::demo {
 namespace {

@@ -10,10 +10,10 @@
 #include <string>
 #include <string_view>
 
-#include "cli/console/demo_steps.h"
-#include "cli/console/demo_tables.h"
-#include "cli/console/telling.h"
-#include "cli/files/diagnosis.h"
+#include "tools/cli/console/demo_steps.h"
+#include "tools/cli/console/demo_tables.h"
+#include "tools/cli/console/telling.h"
+#include "tools/cli/files/diagnosis.h"
 
 namespace raft::demo {
 

@@ -1,4 +1,4 @@
-#include "cli/console/screen.h"
+#include "tools/cli/console/screen.h"
 
 #include <sys/ioctl.h>
 #include <unistd.h>
@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "text/readable.h"
+#include "analysis/text/readable.h"
 
 namespace raft {
 namespace {

@@ -1,11 +1,11 @@
-#include "cli/console/seed_runs.h"
+#include "tools/cli/console/seed_runs.h"
 
 #include <fmt/format.h>
 
 #include <utility>
 
-#include "cli/console/interrupt.h"
-#include "cli/console/written_over.h"
+#include "tools/cli/console/interrupt.h"
+#include "tools/cli/console/written_over.h"
 
 namespace raft {
 namespace {

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "cli/console/screen.h"
-#include "scenario/scenario_run.h"
+#include "sim/scenario/scenario_run.h"
+#include "tools/cli/console/screen.h"
 
 namespace raft {
 

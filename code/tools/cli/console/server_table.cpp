@@ -1,4 +1,4 @@
-#include "cli/console/server_table.h"
+#include "tools/cli/console/server_table.h"
 
 #include <fmt/format.h>
 
@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "rendering/words.h"
-#include "text/readable.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/readable.h"
 
 namespace raft {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "cli/console/screen.h"
-#include "simulation/stage.h"
+#include "sim/simulation/stage.h"
+#include "tools/cli/console/screen.h"
 
 namespace raft {
 

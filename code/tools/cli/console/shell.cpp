@@ -1,4 +1,4 @@
-#include "cli/console/shell.h"
+#include "tools/cli/console/shell.h"
 
 #include <fmt/format.h>
 
@@ -6,24 +6,24 @@
 #include <array>
 #include <utility>
 
-#include "cli/console/as_typed.h"
-#include "cli/console/book_comparison.h"
-#include "cli/console/node_choice.h"
-#include "cli/console/reader_program.h"
-#include "cli/console/server_table.h"
-#include "cli/console/shell_word.h"
-#include "cli/files/trace_file.h"
-#include "cli/files/whole_file.h"
-#include "invariants/report.h"
-#include "rendering/steps.h"
-#include "rendering/words.h"
-#include "scenario/blocks.h"
-#include "scenario/completion.h"
-#include "scenario/scenario_printer.h"
-#include "scenario/scenario_words.h"
-#include "text/counted.h"
-#include "text/lines.h"
-#include "text/readable.h"
+#include "analysis/invariants/report.h"
+#include "analysis/rendering/steps.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/counted.h"
+#include "analysis/text/lines.h"
+#include "analysis/text/readable.h"
+#include "sim/scenario/blocks.h"
+#include "sim/scenario/completion.h"
+#include "sim/scenario/scenario_printer.h"
+#include "sim/scenario/scenario_words.h"
+#include "tools/cli/console/as_typed.h"
+#include "tools/cli/console/book_comparison.h"
+#include "tools/cli/console/node_choice.h"
+#include "tools/cli/console/reader_program.h"
+#include "tools/cli/console/server_table.h"
+#include "tools/cli/console/shell_word.h"
+#include "tools/cli/files/trace_file.h"
+#include "tools/cli/files/whole_file.h"
 
 namespace raft {
 namespace {

@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/console/screen.h"
-#include "scenario/session.h"
+#include "sim/scenario/session.h"
+#include "tools/cli/console/screen.h"
 
 namespace raft {
 

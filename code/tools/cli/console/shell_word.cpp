@@ -1,4 +1,4 @@
-#include "cli/console/shell_word.h"
+#include "tools/cli/console/shell_word.h"
 
 #include <string_view>
 

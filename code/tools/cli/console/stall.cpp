@@ -1,4 +1,4 @@
-#include "cli/console/stall.h"
+#include "tools/cli/console/stall.h"
 
 #include <fmt/format.h>
 
@@ -9,8 +9,8 @@
 #include <utility>
 #include <variant>
 
-#include "cli/console/diagnosis_text.h"
-#include "scenario/conditions.h"
+#include "sim/scenario/conditions.h"
+#include "tools/cli/console/diagnosis_text.h"
 
 namespace raft {
 namespace {

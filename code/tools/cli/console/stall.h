@@ -4,9 +4,9 @@
 
 #include <optional>
 
-#include "cli/files/diagnosis.h"
-#include "scenario/scenario.h"
-#include "simulation/stage.h"
+#include "sim/scenario/scenario.h"
+#include "sim/simulation/stage.h"
+#include "tools/cli/files/diagnosis.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "cli/console/step_text.h"
+#include "tools/cli/console/step_text.h"
 
 #include <fmt/format.h>
 
@@ -8,9 +8,9 @@
 #include <variant>
 #include <vector>
 
-#include "rendering/step_summary.h"
-#include "rendering/words.h"
-#include "text/parse_integer.h"
+#include "analysis/rendering/step_summary.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/parse_integer.h"
 
 namespace raft {
 namespace {

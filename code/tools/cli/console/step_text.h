@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
-#include "cli/console/screen.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "tools/cli/console/screen.h"
 
 namespace raft {
 

@@ -1,17 +1,17 @@
-#include "cli/console/telling.h"
+#include "tools/cli/console/telling.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "cli/console/demo_tables.h"
-#include "cli/console/exit_code.h"
-#include "cli/console/refuse.h"
-#include "cli/files/trace_file.h"
-#include "rendering/words.h"
-#include "text/lines.h"
-#include "text/readable.h"
+#include "analysis/rendering/words.h"
+#include "analysis/text/lines.h"
+#include "analysis/text/readable.h"
+#include "tools/cli/console/demo_tables.h"
+#include "tools/cli/console/exit_code.h"
+#include "tools/cli/console/refuse.h"
+#include "tools/cli/files/trace_file.h"
 
 namespace raft {
 namespace {

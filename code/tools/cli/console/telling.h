@@ -11,10 +11,10 @@
 #include <utility>
 #include <vector>
 
-#include "cli/console/run_table.h"
-#include "cli/console/screen.h"
-#include "simulation/stage.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "sim/simulation/stage.h"
+#include "tools/cli/console/run_table.h"
+#include "tools/cli/console/screen.h"
 
 namespace raft {
 

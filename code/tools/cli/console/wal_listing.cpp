@@ -1,4 +1,4 @@
-#include "cli/console/wal_listing.h"
+#include "tools/cli/console/wal_listing.h"
 
 #include <fmt/format.h>
 
@@ -8,12 +8,12 @@
 #include <variant>
 #include <vector>
 
-#include "storage/manifest.h"
-#include "storage/recovery.h"
-#include "storage/snapshot_file.h"
-#include "storage/snapshot_recovery.h"
-#include "text/counted.h"
-#include "text/readable.h"
+#include "analysis/text/counted.h"
+#include "analysis/text/readable.h"
+#include "raft/storage/manifest.h"
+#include "raft/storage/recovery.h"
+#include "raft/storage/snapshot_file.h"
+#include "raft/storage/snapshot_recovery.h"
 
 namespace raft {
 namespace {

@@ -5,8 +5,8 @@
 #include <expected>
 #include <string>
 
-#include "storage/disk.h"
-#include "storage/log_reader.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/log_reader.h"
 
 namespace raft {
 

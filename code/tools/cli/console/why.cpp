@@ -1,8 +1,8 @@
-#include "cli/console/why.h"
+#include "tools/cli/console/why.h"
 
-#include "cli/console/book_comparison.h"
-#include "cli/console/diagnosis_text.h"
-#include "cli/console/reader_program.h"
+#include "tools/cli/console/book_comparison.h"
+#include "tools/cli/console/diagnosis_text.h"
+#include "tools/cli/console/reader_program.h"
 
 namespace raft {
 

@@ -6,9 +6,9 @@
 #include <optional>
 #include <string>
 
-#include "cli/console/step_text.h"
-#include "cli/files/diagnosis.h"
-#include "scenario/scenario.h"
+#include "sim/scenario/scenario.h"
+#include "tools/cli/console/step_text.h"
+#include "tools/cli/files/diagnosis.h"
 
 namespace raft {
 

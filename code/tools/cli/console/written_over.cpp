@@ -1,8 +1,8 @@
-#include "cli/console/written_over.h"
+#include "tools/cli/console/written_over.h"
 
 #include <fmt/format.h>
 
-#include "text/readable.h"
+#include "analysis/text/readable.h"
 
 namespace raft {
 

@@ -6,7 +6,7 @@
 #include <cstdio>
 #include <string>
 
-#include "cli/console/screen.h"
+#include "tools/cli/console/screen.h"
 
 namespace raft {
 

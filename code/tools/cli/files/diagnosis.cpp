@@ -1,4 +1,4 @@
-#include "cli/files/diagnosis.h"
+#include "tools/cli/files/diagnosis.h"
 
 #include <fmt/format.h>
 
@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "text/readable.h"
+#include "analysis/text/readable.h"
 
 namespace raft {
 namespace {

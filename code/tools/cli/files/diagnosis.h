@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "trace/recorded_step.h"
+#include "analysis/trace/recorded_step.h"
 
 namespace raft {
 

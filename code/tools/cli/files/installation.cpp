@@ -1,4 +1,4 @@
-#include "cli/files/installation.h"
+#include "tools/cli/files/installation.h"
 
 #include <algorithm>
 #include <array>

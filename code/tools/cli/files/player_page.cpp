@@ -1,12 +1,12 @@
-#include "cli/files/player_page.h"
+#include "tools/cli/files/player_page.h"
 
 #include <fmt/format.h>
 
-#include "rendering/annotated.h"
-#include "rendering/steps_json.h"
-#include "text/as_xml.h"
-#include "text/counted.h"
-#include "text/readable.h"
+#include "analysis/rendering/annotated.h"
+#include "analysis/rendering/steps_json.h"
+#include "analysis/text/as_xml.h"
+#include "analysis/text/counted.h"
+#include "analysis/text/readable.h"
 
 namespace raft {
 namespace {

@@ -1,8 +1,8 @@
 #pragma once
 /// @file
 /// The HTML player: one file that plays a recorded run, from the file system, with nothing remote.
-/// The page itself (code/player/, code/drawing/) is bundled into this program when it is built; a
-/// trace is put into it here. Without JavaScript the file shows the sentences of the run.
+/// The page itself (code/web/player/, code/web/drawing/) is bundled into this program when it is
+/// built; a trace is put into it here. Without JavaScript the file shows the sentences of the run.
 
 #include <cstddef>
 #include <expected>
@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-#include "trace/event.h"
+#include "analysis/trace/event.h"
 
 namespace raft {
 

@@ -8,7 +8,7 @@
 #include <mach-o/dyld.h>
 #endif
 
-#include "cli/files/installation.h"
+#include "tools/cli/files/installation.h"
 
 namespace raft {
 

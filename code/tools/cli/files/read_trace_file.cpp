@@ -5,10 +5,10 @@
 #include <utility>
 #include <vector>
 
-#include "cli/files/trace_file.h"
-#include "cli/files/whole_file.h"
-#include "trace/json_lines.h"
-#include "trace/merge.h"
+#include "analysis/trace/json_lines.h"
+#include "analysis/trace/merge.h"
+#include "tools/cli/files/trace_file.h"
+#include "tools/cli/files/whole_file.h"
 
 namespace raft {
 

@@ -1,4 +1,4 @@
-#include "cli/files/scenario_files.h"
+#include "tools/cli/files/scenario_files.h"
 
 #include <fmt/format.h>
 
@@ -6,9 +6,9 @@
 #include <filesystem>
 #include <system_error>
 
-#include "cli/files/installation.h"
-#include "cli/files/whole_file.h"
-#include "text/nearest_word.h"
+#include "analysis/text/nearest_word.h"
+#include "tools/cli/files/installation.h"
+#include "tools/cli/files/whole_file.h"
 
 namespace raft {
 namespace {

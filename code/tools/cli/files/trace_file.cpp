@@ -1,4 +1,4 @@
-#include "cli/files/trace_file.h"
+#include "tools/cli/files/trace_file.h"
 
 #include <fmt/format.h>
 
@@ -8,14 +8,14 @@
 #include <utility>
 #include <vector>
 
-#include "cli/console/reader_program.h"
-#include "cli/files/player_page.h"
-#include "cli/files/whole_file.h"
-#include "rendering/detail.h"
-#include "rendering/svg.h"
-#include "rendering/transcript.h"
-#include "simulation/step_scope.h"
-#include "trace/json_lines.h"
+#include "analysis/rendering/detail.h"
+#include "analysis/rendering/svg.h"
+#include "analysis/rendering/transcript.h"
+#include "analysis/trace/json_lines.h"
+#include "sim/simulation/step_scope.h"
+#include "tools/cli/console/reader_program.h"
+#include "tools/cli/files/player_page.h"
+#include "tools/cli/files/whole_file.h"
 
 namespace raft {
 

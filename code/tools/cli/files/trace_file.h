@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/files/diagnosis.h"
-#include "trace/event.h"
+#include "analysis/trace/event.h"
+#include "tools/cli/files/diagnosis.h"
 
 namespace raft {
 

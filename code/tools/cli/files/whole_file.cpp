@@ -1,4 +1,4 @@
-#include "cli/files/whole_file.h"
+#include "tools/cli/files/whole_file.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -17,8 +17,8 @@
 #include <utility>
 #include <vector>
 
-#include "text/counted.h"
-#include "text/nearest_word.h"
+#include "analysis/text/counted.h"
+#include "analysis/text/nearest_word.h"
 
 namespace raft {
 namespace {

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "cli/files/input_limit.h"
+#include "tools/cli/files/input_limit.h"
 
 namespace raft {
 

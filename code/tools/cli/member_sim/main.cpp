@@ -21,15 +21,15 @@
 #include <tuple>
 #include <vector>
 
-#include "cli/console/exit_code.h"
-#include "cli/console/program_errors.h"
-#include "cli/console/refuse.h"
-#include "cli/files/installation.h"
-#include "cli/files/player_page.h"
-#include "cli/files/whole_file.h"
-#include "member_sim/campaign.h"
-#include "text/counted.h"
-#include "text/nearest_word.h"
+#include "analysis/text/counted.h"
+#include "analysis/text/nearest_word.h"
+#include "sim/member_sim/campaign.h"
+#include "tools/cli/console/exit_code.h"
+#include "tools/cli/console/program_errors.h"
+#include "tools/cli/console/refuse.h"
+#include "tools/cli/files/installation.h"
+#include "tools/cli/files/player_page.h"
+#include "tools/cli/files/whole_file.h"
 
 namespace raft::member_sim {
 namespace {

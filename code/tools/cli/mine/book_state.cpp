@@ -1,17 +1,17 @@
-#include "cli/mine/book_state.h"
+#include "tools/cli/mine/book_state.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "plain_host/switchable/availability.h"
-#include "plain_host/switchable/clients.h"
-#include "plain_host/switchable/cluster.h"
-#include "plain_host/switchable/compaction.h"
-#include "plain_host/switchable/election.h"
-#include "plain_host/switchable/membership.h"
-#include "plain_host/switchable/replication.h"
-#include "plain_host/switchable/safety.h"
-#include "plain_host/switchable/storage.h"
+#include "sim/plain_host/switchable/availability.h"
+#include "sim/plain_host/switchable/clients.h"
+#include "sim/plain_host/switchable/cluster.h"
+#include "sim/plain_host/switchable/compaction.h"
+#include "sim/plain_host/switchable/election.h"
+#include "sim/plain_host/switchable/membership.h"
+#include "sim/plain_host/switchable/replication.h"
+#include "sim/plain_host/switchable/safety.h"
+#include "sim/plain_host/switchable/storage.h"
 
 namespace raft::mine {
 namespace {

@@ -2,7 +2,7 @@
 /// @file
 /// Gives one of the book's servers the state of a reader's.
 
-#include "cli/mine/server_state.h"
+#include "tools/cli/mine/server_state.h"
 
 namespace raft::mine {
 

@@ -1,4 +1,4 @@
-#include "cli/mine/changed_lines.h"
+#include "tools/cli/mine/changed_lines.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -6,9 +6,9 @@
 #include <string_view>
 #include <utility>
 
-#include "cli/mine/function_diff.h"
-#include "rendering/code_listing.h"
-#include "text/lines.h"
+#include "analysis/rendering/code_listing.h"
+#include "analysis/text/lines.h"
+#include "tools/cli/mine/function_diff.h"
 
 namespace raft::mine {
 namespace {

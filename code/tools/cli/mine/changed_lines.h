@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "cli/files/diagnosis.h"
-#include "cli/mine/program_source.h"
-#include "trace/code_path.h"
+#include "analysis/trace/code_path.h"
+#include "tools/cli/files/diagnosis.h"
+#include "tools/cli/mine/program_source.h"
 
 namespace raft::mine {
 

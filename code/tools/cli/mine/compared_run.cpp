@@ -1,10 +1,10 @@
-#include "cli/mine/compared_run.h"
+#include "tools/cli/mine/compared_run.h"
 
 #include <algorithm>
 #include <functional>
 #include <utility>
 
-#include "cli/mine/book_state.h"
+#include "tools/cli/mine/book_state.h"
 
 namespace raft::mine {
 namespace {

@@ -8,8 +8,8 @@
 #include <set>
 #include <string>
 
-#include "cli/console/reader_program.h"
-#include "cli/mine/difference_groups.h"
+#include "tools/cli/console/reader_program.h"
+#include "tools/cli/mine/difference_groups.h"
 
 namespace raft::mine {
 

@@ -1,4 +1,4 @@
-#include "cli/mine/crash_report.h"
+#include "tools/cli/mine/crash_report.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -13,11 +13,11 @@
 #include <utility>
 #include <vector>
 
-#include "cli/console/crash_replay.h"
-#include "plain_host/server_call.h"
-#include "plain_host/step_recorder.h"
-#include "rendering/step_summary.h"
-#include "rendering/words.h"
+#include "analysis/rendering/step_summary.h"
+#include "analysis/rendering/words.h"
+#include "sim/plain_host/server_call.h"
+#include "sim/plain_host/step_recorder.h"
+#include "tools/cli/console/crash_replay.h"
 
 namespace raft::mine {
 namespace {

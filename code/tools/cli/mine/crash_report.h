@@ -4,8 +4,9 @@
 
 namespace raft::mine {
 
-/// From now on, a fatal signal writes the report to this file, for code/learn/mine_reports.sh. It
-/// then goes on to the handler that was installed before, and ends the program.
+/// From now on, a fatal signal writes the report to this file, for
+/// code/tools/learn/mine_reports.sh. It then goes on to the handler that was installed before, and
+/// ends the program.
 void install_crash_report(const char* path);
 
 /// Gives the calling thread a stack on which it can report an endless recursion. Cheap to repeat.

@@ -7,7 +7,7 @@
 #include <span>
 #include <utility>
 
-#include "cli/mine/step_comparison.h"
+#include "tools/cli/mine/step_comparison.h"
 
 namespace raft::mine {
 namespace {

@@ -1,4 +1,4 @@
-#include "cli/mine/difference_groups.h"
+#include "tools/cli/mine/difference_groups.h"
 
 #include <algorithm>
 #include <tuple>

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/console/reader_program.h"
-#include "cli/mine/step_comparison.h"
+#include "tools/cli/console/reader_program.h"
+#include "tools/cli/mine/step_comparison.h"
 
 namespace raft::mine {
 

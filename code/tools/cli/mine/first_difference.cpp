@@ -1,4 +1,4 @@
-#include "cli/mine/first_difference.h"
+#include "tools/cli/mine/first_difference.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -11,10 +11,10 @@
 #include <utility>
 #include <vector>
 
-#include "cli/console/diagnosis_text.h"
-#include "cli/mine/statement_log.h"
-#include "rendering/step_summary.h"
-#include "text/readable.h"
+#include "analysis/rendering/step_summary.h"
+#include "analysis/text/readable.h"
+#include "tools/cli/console/diagnosis_text.h"
+#include "tools/cli/mine/statement_log.h"
 
 namespace raft::mine {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <optional>
 
-#include "cli/mine/compared_run.h"
-#include "cli/mine/responsible_lines.h"
+#include "tools/cli/mine/compared_run.h"
+#include "tools/cli/mine/responsible_lines.h"
 
 namespace raft::mine {
 

@@ -1,4 +1,4 @@
-#include "cli/mine/function_diff.h"
+#include "tools/cli/mine/function_diff.h"
 
 #include <algorithm>
 #include <cstddef>

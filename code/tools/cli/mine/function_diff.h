@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "cli/mine/source_statements.h"
+#include "tools/cli/mine/source_statements.h"
 
 namespace raft::mine {
 

@@ -7,7 +7,7 @@
 #include <utility>
 #include <variant>
 
-#include "plain_host/translation.h"
+#include "sim/plain_host/translation.h"
 
 namespace raft::mine {
 

@@ -7,9 +7,9 @@
 #include <optional>
 #include <utility>
 
-#include "cli/mine/step_comparison.h"
-#include "text/counted.h"
-#include "trace/message_kind.h"
+#include "analysis/text/counted.h"
+#include "analysis/trace/message_kind.h"
+#include "tools/cli/mine/step_comparison.h"
 
 namespace raft::mine {
 namespace {

@@ -1,5 +1,5 @@
 # raft-mine and raft-run-mine are raft and raft-run with a reader's code linked in.
-# code/learn/mine.sh writes the sources in build/mine/sources, and builds one of them.
+# code/tools/learn/mine.sh writes the sources in build/mine/sources, and builds one of them.
 set(READERS_SOURCE ${CMAKE_BINARY_DIR}/mine/sources/version.cpp)
 set_source_files_properties(${READERS_SOURCE} PROPERTIES GENERATED ON)
 add_library(raft-readers-code STATIC EXCLUDE_FROM_ALL ${READERS_SOURCE})

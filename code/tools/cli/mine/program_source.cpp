@@ -1,4 +1,4 @@
-#include "cli/mine/program_source.h"
+#include "tools/cli/mine/program_source.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -6,7 +6,7 @@
 #include <iterator>
 #include <system_error>
 
-#include "cli/files/whole_file.h"
+#include "tools/cli/files/whole_file.h"
 
 namespace raft::mine {
 namespace {

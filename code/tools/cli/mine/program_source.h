@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/mine/source_statements.h"
+#include "tools/cli/mine/source_statements.h"
 
 namespace raft::mine {
 

@@ -1,4 +1,4 @@
-#include "cli/mine/responsible_lines.h"
+#include "tools/cli/mine/responsible_lines.h"
 
 #include <fmt/format.h>
 
@@ -9,9 +9,9 @@
 #include <string_view>
 #include <utility>
 
-#include "cli/mine/changed_lines.h"
-#include "cli/mine/statement_log.h"
-#include "rendering/code_listing.h"
+#include "analysis/rendering/code_listing.h"
+#include "tools/cli/mine/changed_lines.h"
+#include "tools/cli/mine/statement_log.h"
 
 namespace raft::mine {
 namespace {

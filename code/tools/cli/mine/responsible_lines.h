@@ -4,9 +4,9 @@
 
 #include <vector>
 
-#include "cli/files/diagnosis.h"
-#include "cli/mine/difference_groups.h"
-#include "cli/mine/program_source.h"
+#include "tools/cli/files/diagnosis.h"
+#include "tools/cli/mine/difference_groups.h"
+#include "tools/cli/mine/program_source.h"
 
 namespace raft::mine {
 

@@ -1,4 +1,4 @@
-#include "cli/mine/server_copy.h"
+#include "tools/cli/mine/server_copy.h"
 
 #include <utility>
 

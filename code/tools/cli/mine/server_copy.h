@@ -7,8 +7,8 @@
 #include <variant>
 #include <vector>
 
-#include "cli/mine/server_state.h"
-#include "simulation/cloned.h"
+#include "sim/simulation/cloned.h"
+#include "tools/cli/mine/server_state.h"
 
 namespace raft::mine {
 

@@ -1,4 +1,4 @@
-#include "cli/mine/server_state.h"
+#include "tools/cli/mine/server_state.h"
 
 #include <algorithm>
 

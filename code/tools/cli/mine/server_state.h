@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "plain_host/database_version.h"
+#include "sim/plain_host/database_version.h"
 
 // clang-format off
 /// The members of Server that an assignment can copy.

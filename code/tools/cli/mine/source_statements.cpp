@@ -1,4 +1,4 @@
-#include "cli/mine/source_statements.h"
+#include "tools/cli/mine/source_statements.h"
 
 #include <algorithm>
 #include <cctype>

@@ -10,13 +10,13 @@
 #include <string>
 #include <utility>
 
-#include "cli/console/reader_program.h"
-#include "cli/mine/compared_run.h"
-#include "cli/mine/crash_report.h"
-#include "cli/mine/first_difference.h"
-#include "cli/mine/version.h"
-#include "cli/mine/watchdog.h"
-#include "cli/processes/die_with_parent.h"
+#include "tools/cli/console/reader_program.h"
+#include "tools/cli/mine/compared_run.h"
+#include "tools/cli/mine/crash_report.h"
+#include "tools/cli/mine/first_difference.h"
+#include "tools/cli/mine/version.h"
+#include "tools/cli/mine/watchdog.h"
+#include "tools/cli/processes/die_with_parent.h"
 
 namespace raft::mine {
 namespace {

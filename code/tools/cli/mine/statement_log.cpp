@@ -1,4 +1,4 @@
-#include "cli/mine/statement_log.h"
+#include "tools/cli/mine/statement_log.h"
 
 #include <utility>
 

@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
-#include "cli/mine/server_copy.h"
-#include "trace/code_path.h"
+#include "analysis/trace/code_path.h"
+#include "tools/cli/mine/server_copy.h"
 
 namespace raft::mine {
 

@@ -1,4 +1,4 @@
-#include "cli/mine/step_comparison.h"
+#include "tools/cli/mine/step_comparison.h"
 
 #include <algorithm>
 #include <iterator>

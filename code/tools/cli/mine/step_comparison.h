@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-#include "cli/mine/server_copy.h"
+#include "tools/cli/mine/server_copy.h"
 
 namespace raft::mine {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "cli/mine/step_comparison.h"
-#include "rendering/words.h"
+#include "analysis/rendering/words.h"
+#include "tools/cli/mine/step_comparison.h"
 
 namespace raft::mine {
 namespace {

@@ -1,7 +1,7 @@
 #pragma once
 /// @file
-/// Instantiates the plain Raft's hosts with a reader's types. code/learn/mine.sh generates the
-/// source file that includes this header and the reader's.
+/// Instantiates the plain Raft's hosts with a reader's types. code/tools/learn/mine.sh generates
+/// the source file that includes this header and the reader's.
 
 #include <memory>
 #include <optional>
@@ -11,10 +11,10 @@
 #include <utility>
 #include <vector>
 
-#include "cli/mine/message_check.h"
-#include "cli/mine/server_state.h"
-#include "plain_host/database_version.h"
-#include "plain_host/plain_host.h"
+#include "sim/plain_host/database_version.h"
+#include "sim/plain_host/plain_host.h"
+#include "tools/cli/mine/message_check.h"
+#include "tools/cli/mine/server_state.h"
 
 namespace raft::mine {
 

@@ -1,11 +1,11 @@
-#include "cli/mine/watchdog.h"
+#include "tools/cli/mine/watchdog.h"
 
 #include <sys/time.h>
 
 #include <csignal>
 
-#include "plain_host/server_call.h"
-#include "plain_host/step_recorder.h"
+#include "sim/plain_host/server_call.h"
+#include "sim/plain_host/step_recorder.h"
 
 namespace raft::mine {
 namespace {

@@ -1,4 +1,4 @@
-#include "cli/processes/tutor_process.h"
+#include "tools/cli/processes/tutor_process.h"
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -9,8 +9,8 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "cli/console/exit_code.h"
-#include "cli/files/installation.h"
+#include "tools/cli/console/exit_code.h"
+#include "tools/cli/files/installation.h"
 
 namespace raft {
 namespace {

@@ -12,17 +12,17 @@
 #include <utility>
 #include <vector>
 
-#include "cli/console/exit_code.h"
-#include "cli/console/program_errors.h"
-#include "cli/console/refuse.h"
-#include "cli/files/scenario_files.h"
-#include "cli/files/trace_file.h"
-#include "cli/files/whole_file.h"
-#include "scenario/scenario_run.h"
-#include "scenario/why_it_broke.h"
-#include "simulation/catalogue.h"
-#include "simulation/step_scope.h"
-#include "tutor/judge.h"
+#include "sim/scenario/scenario_run.h"
+#include "sim/scenario/why_it_broke.h"
+#include "sim/simulation/catalogue.h"
+#include "sim/simulation/step_scope.h"
+#include "sim/tutor/judge.h"
+#include "tools/cli/console/exit_code.h"
+#include "tools/cli/console/program_errors.h"
+#include "tools/cli/console/refuse.h"
+#include "tools/cli/files/scenario_files.h"
+#include "tools/cli/files/trace_file.h"
+#include "tools/cli/files/whole_file.h"
 
 namespace raft {
 namespace {

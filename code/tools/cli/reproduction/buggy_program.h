@@ -2,7 +2,7 @@
 /// @file
 /// The program of one exercise of the kind "reproduce". Each has a checker of its own.
 
-#include "simulation/catalogue.h"
+#include "sim/simulation/catalogue.h"
 
 namespace raft::tutor {
 

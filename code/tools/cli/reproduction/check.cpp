@@ -9,11 +9,11 @@
 #include <variant>
 #include <vector>
 
-#include "cli/reproduction/buggy_program.h"
-#include "cli/reproduction/script_rules.h"
-#include "linearizability/linearizability.h"
-#include "tutor/exercise_json.h"
-#include "tutor/readers_file.h"
+#include "analysis/linearizability/linearizability.h"
+#include "sim/tutor/exercise_json.h"
+#include "sim/tutor/readers_file.h"
+#include "tools/cli/reproduction/buggy_program.h"
+#include "tools/cli/reproduction/script_rules.h"
 
 namespace raft::tutor {
 namespace {

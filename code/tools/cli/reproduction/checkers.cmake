@@ -6,7 +6,7 @@ endif()
 
 # Compiling two files of raft-tasks again is quicker than waiting for all of it.
 cli_piece(reproduction reproduction/check.cpp reproduction/script_rules.cpp ${NO_LIBRARY}
-  ../tutor/readers_file.cpp ../tutor/statement_rules.cpp)
+  ../../sim/tutor/readers_file.cpp ../../sim/tutor/statement_rules.cpp)
 target_link_libraries(raft-reproduction PRIVATE nlohmann_json::nlohmann_json)
 
 function(reproduction_checker folder)

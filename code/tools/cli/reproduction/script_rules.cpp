@@ -1,4 +1,4 @@
-#include "cli/reproduction/script_rules.h"
+#include "tools/cli/reproduction/script_rules.h"
 
 #include <fmt/format.h>
 
@@ -8,10 +8,10 @@
 #include <optional>
 #include <variant>
 
-#include "linearizability/key_operation.h"
-#include "scenario/blocks.h"
-#include "tutor/readers_file.h"
-#include "tutor/statement_rules.h"
+#include "analysis/linearizability/key_operation.h"
+#include "sim/scenario/blocks.h"
+#include "sim/tutor/readers_file.h"
+#include "sim/tutor/statement_rules.h"
 
 namespace raft::tutor {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "scenario/scenario.h"
+#include "sim/scenario/scenario.h"
 
 namespace raft::tutor {
 

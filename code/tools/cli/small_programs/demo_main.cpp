@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/commands/command_line.h"
+#include "tools/cli/commands/command_line.h"
 
 namespace {
 

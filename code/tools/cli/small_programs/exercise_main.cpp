@@ -2,10 +2,10 @@
 
 #include <string_view>
 
-#include "cli/commands/exercise_file.h"
-#include "cli/console/program_errors.h"
-#include "cli/console/refuse.h"
-#include "tutor/judge.h"
+#include "sim/tutor/judge.h"
+#include "tools/cli/commands/exercise_file.h"
+#include "tools/cli/console/program_errors.h"
+#include "tools/cli/console/refuse.h"
 
 int main(int argc, char** argv) {
   if (argc != 3 || std::string_view(argv[1]) != "exercise") {

@@ -5,14 +5,14 @@
 
 #include <CLI/CLI.hpp>
 
-#include "cli/commands/command_line.h"
-#include "cli/console/as_typed.h"
-#include "cli/console/exit_code.h"
-#include "cli/console/program_errors.h"
-#include "cli/console/refuse.h"
-#include "cli/console/screen.h"
-#include "cli/files/whole_file.h"
-#include "cli/processes/die_with_parent.h"
+#include "tools/cli/commands/command_line.h"
+#include "tools/cli/console/as_typed.h"
+#include "tools/cli/console/exit_code.h"
+#include "tools/cli/console/program_errors.h"
+#include "tools/cli/console/refuse.h"
+#include "tools/cli/console/screen.h"
+#include "tools/cli/files/whole_file.h"
+#include "tools/cli/processes/die_with_parent.h"
 
 namespace raft {
 namespace {

@@ -1,7 +1,7 @@
 // The programs raft-run and raft-run-mine, which have the commands `demo` and `run`.
 
-#include "cli/commands/command_line.h"
-#include "cli/processes/die_with_parent.h"
+#include "tools/cli/commands/command_line.h"
+#include "tools/cli/processes/die_with_parent.h"
 
 int main(int argc, char** argv) {
   raft::die_with_parent();  // ./learn waits for the exit code, and may be killed meanwhile

@@ -1,6 +1,6 @@
 // Linked in place of demos 11 to 14, each of which compiles another version of the plain program.
 
-#include "cli/small_programs/needs_full_program.h"
+#include "tools/cli/small_programs/needs_full_program.h"
 
 namespace raft {
 

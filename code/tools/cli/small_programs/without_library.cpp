@@ -4,8 +4,8 @@
 #include <expected>
 #include <string>
 
-#include "cli/small_programs/needs_full_program.h"
-#include "simulation/library_nodes.h"
+#include "sim/simulation/library_nodes.h"
+#include "tools/cli/small_programs/needs_full_program.h"
 
 namespace raft {
 

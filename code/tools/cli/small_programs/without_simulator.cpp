@@ -1,7 +1,7 @@
 // Linked in place of the checks that run a scenario.
 
-#include "cli/small_programs/needs_full_program.h"
-#include "tutor/exercise_json.h"
+#include "sim/tutor/exercise_json.h"
+#include "tools/cli/small_programs/needs_full_program.h"
 
 namespace raft::tutor {
 

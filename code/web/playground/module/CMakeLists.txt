@@ -1,5 +1,5 @@
 # The stage as a WebAssembly module. This is a project of its own, because one CMake project compiles
-# for one machine; the house's project runs it (code/playground/CMakeLists.txt).
+# for one machine; the house's project runs it (code/web/playground/CMakeLists.txt).
 cmake_minimum_required(VERSION 3.25)
 project(raft-module LANGUAGES CXX)
 
@@ -7,12 +7,12 @@ set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 option(RAFT_PUBLISH "Make the smallest module, which takes much longer to link" OFF)
-set(CODE ${CMAKE_CURRENT_SOURCE_DIR}/../..)
-include(${CODE}/cmake/glob.cmake)
+set(CODE ${CMAKE_CURRENT_SOURCE_DIR}/../../..)
+include(${CODE}/tools/cmake/glob.cmake)
 
 # Warnings are recorded, and the test build.warnings fails on them.
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
-set(CMAKE_CXX_COMPILER_LAUNCHER sh ${CODE}/../tests/warnings/record-warnings.sh)
+set(CMAKE_CXX_COMPILER_LAUNCHER sh ${CODE}/../tests/repository/warnings/record-warnings.sh)
 find_program(CCACHE ccache)
 if(CCACHE)
   # What it needs for a precompiled header, which holds whole paths and so fits no other folder.
@@ -27,32 +27,38 @@ file(MAKE_DIRECTORY ${HEADERS})
 file(CREATE_LINK ${FMT_HEADERS}/fmt ${HEADERS}/fmt SYMBOLIC)
 file(CREATE_LINK ${JSON_HEADERS}/nlohmann ${HEADERS}/nlohmann SYMBOLIC)
 
-set(FOLDERS core text background node election replication safety membership storage clients
-  linearizability trace rendering invariants simulation plain_host scenario bugs tutor playground
-  playground/module)
+set(FOLDERS raft/core raft/background raft/node raft/election raft/replication raft/safety
+  raft/membership raft/storage raft/clients analysis/text analysis/linearizability analysis/trace
+  analysis/rendering analysis/invariants sim/background sim/simulation sim/plain_host sim/scenario
+  sim/bugs sim/tutor web/playground web/playground/module)
 list(TRANSFORM FOLDERS REPLACE "(.+)" "${CODE}/\\1/*.cpp" OUTPUT_VARIABLE PATTERNS)
 raft_glob(SOURCES CONFIGURE_DEPENDS RELATIVE ${CODE} ${PATTERNS})
 # The page draws by itself: it needs what pictures are made of, but none of the program's pictures.
 # It has no files either, and checks no counters or transactions.
 set(UNUSED
-  linearizability/client_history.cpp linearizability/counter_model.cpp linearizability/edn.cpp
-  linearizability/history_failed_writes.cpp linearizability/history_file.cpp
-  linearizability/history_lines.cpp linearizability/jepsen_history.cpp
-  linearizability/model_explanation.cpp linearizability/model_partitions.cpp
-  linearizability/model_search.cpp linearizability/txn_checker.cpp linearizability/txn_decoder.cpp
-  linearizability/txn_model.cpp linearizability/txn_operation.cpp linearizability/txn_shrink.cpp
-  linearizability/window_svg.cpp linearizability/window_timeline.cpp rendering/perfetto.cpp
-  rendering/shiviz.cpp rendering/svg.cpp rendering/svg_labels.cpp rendering/svg_layout.cpp
-  rendering/svg_pills.cpp rendering/svg_strips.cpp rendering/svg_style.cpp rendering/terminal.cpp
-  rendering/terminal_legend.cpp rendering/text_width.cpp storage/file_disk.cpp
-  storage/file_disk_system.cpp trace/merge.cpp)
+  analysis/linearizability/client_history.cpp analysis/linearizability/counter_model.cpp
+  analysis/linearizability/edn.cpp analysis/linearizability/history_failed_writes.cpp
+  analysis/linearizability/history_file.cpp analysis/linearizability/history_lines.cpp
+  analysis/linearizability/jepsen_history.cpp analysis/linearizability/model_explanation.cpp
+  analysis/linearizability/model_partitions.cpp analysis/linearizability/model_search.cpp
+  analysis/linearizability/txn_checker.cpp analysis/linearizability/txn_decoder.cpp
+  analysis/linearizability/txn_model.cpp analysis/linearizability/txn_operation.cpp
+  analysis/linearizability/txn_shrink.cpp analysis/linearizability/window_svg.cpp
+  analysis/linearizability/window_timeline.cpp analysis/rendering/perfetto.cpp
+  analysis/rendering/shiviz.cpp analysis/rendering/svg.cpp analysis/rendering/svg_labels.cpp
+  analysis/rendering/svg_layout.cpp analysis/rendering/svg_pills.cpp
+  analysis/rendering/svg_strips.cpp analysis/rendering/svg_style.cpp
+  analysis/rendering/terminal.cpp analysis/rendering/terminal_legend.cpp
+  analysis/rendering/text_width.cpp
+  raft/storage/file_disk.cpp raft/storage/file_disk_system.cpp
+  analysis/trace/merge.cpp)
 list(REMOVE_ITEM SOURCES ${UNUSED})
 
 # Small rather than fast: it is sent to every reader, and a run takes milliseconds either way.
 # Indexes have 64 bits and addresses 32 here; a log that is in memory is not longer than memory.
 list(FILTER SOURCES EXCLUDE REGEX "/face[.]cpp$")
 # In a shared unit, a using-directive in bugs/ would make names in later files ambiguous.
-raft_glob(BUGS RELATIVE ${CODE} ${CODE}/bugs/*.cpp)
+raft_glob(BUGS RELATIVE ${CODE} ${CODE}/sim/bugs/*.cpp)
 list(REMOVE_ITEM SOURCES ${BUGS})
 list(APPEND SOURCES ${BUGS})
 list(TRANSFORM SOURCES PREPEND ${CODE}/)
@@ -61,7 +67,7 @@ add_library(simulator OBJECT ${SOURCES})
 set_target_properties(simulator PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
 function(unity_group name) # unity_group(NAME REGEX); a later group takes files from an earlier one
   set(files ${SOURCES})
-  list(FILTER files INCLUDE REGEX "/[.][.]/[.][.]/(${ARGN})")
+  list(FILTER files INCLUDE REGEX "/[.][.]/[.][.]/[a-z]+/(${ARGN})")
   set_source_files_properties(${files} PROPERTIES UNITY_GROUP ${name})
 endfunction()
 unity_group(stage "invariants|simulation|bugs")
@@ -69,7 +75,7 @@ unity_group(plain "plain_host")
 unity_group(text "text|trace|rendering|scenario|tutor|playground")
 unity_group(base "core|background|clients|storage|linearizability|simulation/liveness_demand")
 target_include_directories(simulator PUBLIC ${CODE})
-include(${CODE}/plain_host/switchable.cmake)
+include(${CODE}/sim/plain_host/switchable.cmake)
 include_switchable_plain_raft(simulator)
 target_include_directories(simulator SYSTEM PUBLIC ${HEADERS})
 target_compile_options(simulator PUBLIC -Oz -fno-exceptions -fno-rtti -fno-threadsafe-statics
@@ -77,7 +83,7 @@ target_compile_options(simulator PUBLIC -Oz -fno-exceptions -fno-rtti -fno-threa
   -Wno-shorten-64-to-32)
 # The headers are the same for all, and took longer to read than most files take to compile.
 target_precompile_headers(simulator PRIVATE <fmt/format.h> <fmt/ranges.h> <nlohmann/json.hpp>
-  <simulation/stage.h>)
+  <sim/simulation/stage.h>)
 target_compile_options(simulator PUBLIC "SHELL:-Xclang -fno-pch-timestamp")
 # Nothing here prints a fraction, and the C++ locale is a third of the module if fmt may ask for it.
 target_compile_definitions(simulator PUBLIC FMT_HEADER_ONLY FMT_STATIC_THOUSANDS_SEPARATOR=','
@@ -113,14 +119,14 @@ add_module(raft face.cpp)
 # The grader of the own-Raft page is a second module, which that page loads on the first run. The
 # site uses this build of it too, which saves a second link-time optimization.
 if(NOT RAFT_PUBLISH)
-  include(${CODE}/log_analysis/page/module.cmake) # likewise, the module of docs/logs.md
+  include(${CODE}/web/logs/module.cmake) # likewise, the module of docs/logs.md
   set(OWN_RAFT ${ROOT}exercises/own-raft)
-  raft_glob(FUZZER CONFIGURE_DEPENDS ${CODE}/campaign/*.cpp)
+  raft_glob(FUZZER CONFIGURE_DEPENDS ${CODE}/sim/campaign/*.cpp)
   raft_glob(BATTERY CONFIGURE_DEPENDS ${OWN_RAFT}/battery/*.cpp ${OWN_RAFT}/browser/*.cpp)
   # These need threads, files or a command line.
   list(FILTER FUZZER EXCLUDE REGEX "/campaign[.]cpp$")
   list(FILTER BATTERY EXCLUDE REGEX "/(compiled_program|level|main|program)[.]cpp$")
-  add_module(grader ${FUZZER} ${BATTERY} ${CODE}/cli/files/player_page.cpp)
+  add_module(grader ${FUZZER} ${BATTERY} ${CODE}/tools/cli/files/player_page.cpp)
   target_include_directories(grader PRIVATE ${OWN_RAFT}/battery)
   set_target_properties(grader PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
   set_source_files_properties(${FUZZER} PROPERTIES UNITY_GROUP fuzzer)

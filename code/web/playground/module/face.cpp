@@ -8,17 +8,17 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "bugs/bugs.h"
-#include "playground/catalogue_state.h"
-#include "playground/stage_state.h"
-#include "rendering/annotated.h"
-#include "rendering/steps_json.h"
-#include "rendering/transcript.h"
-#include "scenario/completion.h"
-#include "simulation/serving_host.h"
-#include "simulation/step_scope.h"
-#include "trace/json_lines.h"
-#include "tutor/judge.h"
+#include "analysis/rendering/annotated.h"
+#include "analysis/rendering/steps_json.h"
+#include "analysis/rendering/transcript.h"
+#include "analysis/trace/json_lines.h"
+#include "sim/bugs/bugs.h"
+#include "sim/scenario/completion.h"
+#include "sim/simulation/serving_host.h"
+#include "sim/simulation/step_scope.h"
+#include "sim/tutor/judge.h"
+#include "web/playground/catalogue_state.h"
+#include "web/playground/stage_state.h"
 
 // These are the names by which the page calls them.
 #define RAFT_FACE(name) extern "C" __attribute__((export_name(#name))) std::size_t name

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <span>
 
-#include "background/oral_messages.h"
+#include "sim/background/oral_messages.h"
 
 /// Returns a lieutenant's decision. `told` came from the commander, and `others` are the orders
 /// that the other lieutenants forwarded.

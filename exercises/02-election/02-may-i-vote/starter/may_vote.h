@@ -1,6 +1,6 @@
 #pragma once
 
-#include "node/effects.h"
+#include "raft/node/effects.h"
 
 /// Whether a server with this term and vote may grant its vote to `candidate`.
 inline bool may_vote(const raft::TermAndVote& mine, raft::ServerId candidate) {

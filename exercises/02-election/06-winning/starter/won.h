@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/majority.h"
-#include "core/server_set.h"
+#include "raft/core/majority.h"
+#include "raft/core/server_set.h"
 
 /// Counts the votes of one election.
 class Votes {

@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "core/vocabulary.h"
+#include "raft/core/vocabulary.h"
 
 enum class Role { follower, candidate, leader };
 enum class Then { handle, refuse, ignore };

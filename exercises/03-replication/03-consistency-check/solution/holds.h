@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/log.h"
-#include "node/messages.h"
+#include "raft/core/log.h"
+#include "raft/node/messages.h"
 
 /// Whether `log` contains an entry with this index and term.
 inline bool holds(const raft::Log& log, raft::LogPosition prev) {

@@ -2,8 +2,8 @@
 
 #include <span>
 
-#include "core/log.h"
-#include "node/messages.h"
+#include "raft/core/log.h"
+#include "raft/node/messages.h"
 
 /// Adds `entries` after index `prev`. The log already matches the leader's up to that index.
 inline void merge(raft::Log& log, raft::LogIndex prev, std::span<const raft::Entry> entries) {

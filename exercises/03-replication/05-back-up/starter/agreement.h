@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/log.h"
-#include "node/messages.h"
+#include "raft/core/log.h"
+#include "raft/node/messages.h"
 
 /// Runs on the follower when the check fails at `asked`. Returns a position that might match.
 inline raft::LogPosition answer(const raft::Log& followers, raft::LogPosition asked) {

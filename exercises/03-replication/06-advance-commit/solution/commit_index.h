@@ -5,7 +5,7 @@
 #include <functional>
 #include <vector>
 
-#include "core/majority.h"
+#include "raft/core/majority.h"
 
 /// Returns the highest index that a majority stores.
 /// @param leaders_last  the last index in the leader's own log

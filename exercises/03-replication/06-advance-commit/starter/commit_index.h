@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/majority.h"
+#include "raft/core/majority.h"
 
 /// Returns the highest index that a majority stores.
 /// @param leaders_last  the last index in the leader's own log

@@ -2,7 +2,7 @@
 
 #include <optional>
 
-#include "node/effects.h"
+#include "raft/node/effects.h"
 
 /// Returns what must be persisted at the end of a step.
 /// @param on_disk       the persisted term and vote

@@ -2,7 +2,7 @@
 
 #include <optional>
 
-#include "node/effects.h"
+#include "raft/node/effects.h"
 
 enum class Role { follower, candidate, leader };
 

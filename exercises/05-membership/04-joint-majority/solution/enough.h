@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/majority.h"
-#include "membership/configuration.h"
+#include "raft/core/majority.h"
+#include "raft/membership/configuration.h"
 
 /// Whether the servers in `in_favour` are a quorum under this configuration.
 inline bool enough(raft::ServerSet in_favour, const raft::Configuration& c) {

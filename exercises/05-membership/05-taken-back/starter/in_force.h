@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/log.h"
-#include "membership/configuration.h"
+#include "raft/core/log.h"
+#include "raft/membership/configuration.h"
 
 /// The configurations of one server's log.
 class Members {

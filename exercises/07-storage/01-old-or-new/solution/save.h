@@ -1,6 +1,6 @@
 #pragma once
 
-#include "storage/disk.h"
+#include "raft/storage/disk.h"
 
 /// Returns the disk operations, in order, that atomically replace the contents of "promises".
 /// @param bytes  the new contents, which have the same size as the old

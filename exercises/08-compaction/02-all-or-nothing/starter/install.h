@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/log.h"
+#include "raft/core/log.h"
 
 /// Updates a follower's log when a complete snapshot has arrived from the leader.
 /// @param log   the follower's log

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/majority.h"
+#include "raft/core/majority.h"
 #include "read_trials.h"
 
 /// Whether the leader may serve this read now, with its commit index as the read index.

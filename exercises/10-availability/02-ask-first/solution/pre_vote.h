@@ -2,8 +2,8 @@
 
 #include <optional>
 
-#include "core/majority.h"
-#include "core/server_set.h"
+#include "raft/core/majority.h"
+#include "raft/core/server_set.h"
 
 /// The servers that have granted a pre-vote. It has no value when no poll is running.
 using Willing = std::optional<raft::ServerSet>;

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "store/requests.h"
-#include "store/responses.h"
+#include "raftd/store/requests.h"
+#include "raftd/store/responses.h"
 
 /// The transaction that tries to acquire the lock for `who`. It succeeds only if the lock is free.
 inline raft::store::Txn take(const std::string& who, raft::store::LeaseId lease) {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "store/requests.h"
+#include "raftd/store/requests.h"
 
 /// The read is inside a nested transaction, which the buggy check doesn't examine.
 inline raft::store::Txn request() {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "store/requests.h"
+#include "raftd/store/requests.h"
 
 /// The transaction that the user `counter` sends. Change it to get past the buggy check.
 inline raft::store::Txn request() {

@@ -3,7 +3,7 @@
 #include <variant>
 
 #include "guard_trials.h"
-#include "store/requests.h"
+#include "raftd/store/requests.h"
 
 inline bool may(const Rights& mine, const raft::store::Range& range) {
   return mine.may_read(range.key, range.range_end);

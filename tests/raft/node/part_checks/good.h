@@ -1,8 +1,8 @@
 #pragma once
 // A node with one part more, which is right but for what the file that includes this makes of it.
 
-#include "election/election.h"
-#include "node/node.h"
+#include "raft/election/election.h"
+#include "raft/node/node.h"
 
 namespace raft {
 

@@ -15,7 +15,7 @@
 ///
 /// One thing no setting shows: that what a killed process had not synced goes with a power failure
 /// later on. To the next process all that it finds in the files is durable. The simulated disk
-/// keeps the two apart (tests/storage/crash_test.cpp).
+/// keeps the two apart (tests/raft/storage/crash_test.cpp).
 ///
 /// Returns 0 if nothing is lost, 1 if something is, 2 if it was called wrongly.
 
@@ -30,8 +30,8 @@
 #include <string>
 #include <string_view>
 
-#include "server/killed/process.h"
-#include "storage/temporary_directory.h"
+#include "raft/server/killed/process.h"
+#include "raft/storage/temporary_directory.h"
 
 namespace raft::killed {
 namespace {

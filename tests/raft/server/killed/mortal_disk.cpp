@@ -1,10 +1,10 @@
-#include "server/killed/mortal_disk.h"
+#include "raft/server/killed/mortal_disk.h"
 
 #include <algorithm>
 #include <utility>
 #include <variant>
 
-#include "core/ensure.h"
+#include "raft/core/ensure.h"
 
 namespace raft::killed {
 

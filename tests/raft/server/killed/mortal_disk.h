@@ -18,9 +18,9 @@
 #include <string>
 #include <vector>
 
-#include "core/random.h"
-#include "storage/disk.h"
-#include "storage/file_disk.h"
+#include "raft/core/random.h"
+#include "raft/storage/disk.h"
+#include "raft/storage/file_disk.h"
 
 namespace raft::killed {
 

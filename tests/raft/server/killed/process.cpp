@@ -1,4 +1,4 @@
-#include "server/killed/process.h"
+#include "raft/server/killed/process.h"
 
 #include <unistd.h>
 

@@ -11,13 +11,13 @@
 #include <string>
 #include <vector>
 
-#include "background/key_value_image.h"
-#include "background/key_value_store.h"
-#include "compaction/compacting_node.h"
-#include "core/random.h"
-#include "server/killed/mortal_disk.h"
-#include "server/killed/what_clients_know.h"
-#include "server/server.h"
+#include "raft/background/key_value_image.h"
+#include "raft/background/key_value_store.h"
+#include "raft/compaction/compacting_node.h"
+#include "raft/core/random.h"
+#include "raft/server/killed/mortal_disk.h"
+#include "raft/server/killed/what_clients_know.h"
+#include "raft/server/server.h"
 
 namespace raft::killed {
 

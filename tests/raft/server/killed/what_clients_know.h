@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <new>
 
-#include "core/ensure.h"
+#include "raft/core/ensure.h"
 
 namespace raft::killed {
 

@@ -1,6 +1,6 @@
 /// @file
 /// Clients that ask a member as fast as it answers: each waits for its answer before it asks again.
-/// tests/service/bench.py calls this, and makes a table of it.
+/// tests/raftd/service/bench.py calls this, and makes a table of it.
 
 #include <fmt/format.h>
 #include <sys/epoll.h>

@@ -2,7 +2,7 @@
 cmake_minimum_required(VERSION 3.25)
 project(sample LANGUAGES CXX)
 enable_testing()
-include(tests/runner/optional_tests.cmake)
+include(tests/repository/runner/optional_tests.cmake)
 find_package(GTest REQUIRED)
 
 add_test(NAME passes COMMAND true)
@@ -36,4 +36,4 @@ set_tests_properties(fails.exit_code PROPERTIES FIXTURES_SETUP fixture)
 set_tests_properties(fails.after_its_fixture PROPERTIES FIXTURES_REQUIRED fixture)
 
 add_custom_target(long-tests)
-add_subdirectory(tests/runner)
+add_subdirectory(tests/repository/runner)

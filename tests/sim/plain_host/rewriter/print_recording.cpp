@@ -4,7 +4,7 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "rendering/code_listing.h"
+#include "analysis/rendering/code_listing.h"
 
 namespace raft {
 namespace {

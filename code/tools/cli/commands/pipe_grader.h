@@ -1,14 +1,20 @@
 #pragma once
 /// @file
 /// Grades a reader's program that speaks the protocol of exercises/own-raft/protocol.md.
+/// exercises/own-raft/pipe/ has the implementation.
 
 #include <cstdint>
 #include <optional>
 #include <string>
 
-#include "line_pipe.h"
-
 namespace raft {
+
+struct PipeSettings {
+  std::string command = {};
+  unsigned reply_seconds = 10;  ///< the first reply may take six times as long
+  unsigned memory_mib = 2048;
+  bool show_stderr = true;
+};
 
 /// The options of `raft own-raft`. Exactly one of `level`, `drawn` and `scenario` is set.
 struct PipeGraderOptions {
