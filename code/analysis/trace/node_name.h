@@ -11,7 +11,7 @@ namespace raft {
 struct NodeName {
   std::string name = {};                  ///< e.g. "election", "safety", "raft"
   std::vector<std::string> without = {};  ///< the rules that are left out
-  std::string bug = {};                   ///< the bug that it has (code/sim/bugs); "" if it is right
+  std::string bug = {};                   ///< the bug that it has (sim/bugs); "" if it is right
 
   friend bool operator==(const NodeName&, const NodeName&) = default;
 };
