@@ -1,16 +1,21 @@
 #!/usr/bin/python3
 """The checks of the house are checked themselves: each on a small house that breaks one rule."""
 
+import itertools
+import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-import book_coverage
-import chapters
 import include_graph
 import named_encodings
 import standard_headers
 import style
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "book"))
+
+import book_coverage  # noqa: E402
+import chapters  # noqa: E402
 
 
 class SmallHouse(unittest.TestCase):
@@ -28,53 +33,147 @@ class IncludeGraph(SmallHouse):
     def complaints(self):
         return include_graph.complaints(self.root / "code")
 
+    def complaint(self, name, text=""):
+        """The only complaint about this file, which is then removed."""
+        self.write(name, text)
+        (complaint,) = self.complaints()
+        (self.root / name).unlink()
+        return complaint
+
     def test_a_later_chapter_may_include_an_earlier_one(self):
-        self.write("code/raft/safety/durability.h", '#include <map>\n#include "raft/election/election.h"\n')
+        self.write("code/raft/safety/durability.h",
+                   '#include <map>\n#include "raft/election/election.h"\n')
         self.assertEqual(self.complaints(), [])
 
     def test_an_earlier_chapter_may_not_include_a_later_one(self):
-        self.write("code/raft/election/election.h", '#pragma once\n#include "raft/safety/durability.h"\n')
-        (complaint,) = self.complaints()
-        self.assertTrue(complaint.startswith('code/raft/election/election.h:2: "safety/durability.h"'))
+        self.assertEqual(
+            self.complaint("code/raft/election/election.h",
+                           '#pragma once\n\n#include "raft/safety/durability.h"\n'),
+            'code/raft/election/election.h:3: "raft/safety/durability.h" goes the wrong way: '
+            "raft/safety comes after raft/election")
 
-    def test_no_part_may_include_the_stage(self):
-        self.write("code/raft/membership/membership.h", '#include "analysis/invariants/view.h"\n')
-        self.assertEqual(len(self.complaints()), 1)
+    def test_a_wing_includes_only_earlier_wings(self):
+        folders = ["plain/election", "raft/net", "analysis/text", "raftd/member", "sim/simulation",
+                   "web/playground", "tools/cli"]
+        self.assertEqual([folder.split("/")[0] for folder in folders], include_graph.WINGS)
+        for earlier, later in itertools.combinations(folders, 2):
+            self.write(f"code/{later}/b.h", f'#include "{earlier}/a.h"\n')
+            self.assertIn("goes the wrong way",
+                          self.complaint(f"code/{earlier}/a.h", f'#include "{later}/b.h"\n'))
 
     def test_the_trace_may_not_include_the_stage(self):
-        self.write("code/analysis/trace/event.h", '#include "analysis/invariants/view.h"\n')
-        self.assertEqual(len(self.complaints()), 1)
+        self.assertIn("wrong way", self.complaint("code/analysis/trace/event.h",
+                                                  '#include "analysis/invariants/view.h"\n'))
+
+    def test_angle_brackets_do_not_hide_an_include(self):
+        self.assertIn("write it in quotes",
+                      self.complaint("code/raft/net/a.h", "#include <sim/simulation/stage.h>\n"))
+
+    def test_code_includes_nothing_of_the_exercises_or_the_tests(self):
+        self.write("exercises/own-raft/pipe/line_pipe.h")
+        self.write("tests/sim/explorer/spaces.h")
+        for header in ("line_pipe.h", "own-raft/pipe/line_pipe.h", "sim/explorer/spaces.h",
+                       "tests/sim/explorer/spaces.h"):
+            for include in (f'"{header}"', f"<{header}>"):
+                for folder in ("tools/cli", "tools/verify", "plain/election"):
+                    self.assertIn("which code/ must not include",
+                                  self.complaint(f"code/{folder}/a.h", f"#include {include}\n"))
+        outside = "../../../tests/sim/explorer/spaces.h"
+        for include in (f'"{outside}"', f"<{outside}>"):
+            for folder in ("tools/cli", "tools/verify", "plain/election"):
+                self.complaint(f"code/{folder}/a.h", f"#include {include}\n")
+
+    def test_the_plain_raft_and_its_tests_include_by_file_name(self):
+        self.write("code/plain/election/raft.h")
+        self.write("code/plain/safety/main.cpp", '#include "../election/raft.h"\n')
+        self.write("code/tools/verify/node.h", '#include "raft.h"\n')
+        self.write("code/tools/verify/suite.h", '#include "node.h"\n')
+        self.assertEqual(self.complaints(), [])
+
+    def test_scripts_and_style_sheets_import_in_the_same_order(self):
+        self.write("code/web/player/a.js", "import { h } from '../drawing/html.js';\n")
+        self.assertEqual(self.complaints(), [])
+        for name, text in (("a.js", "import { h } from '../player/a.js';"),
+                           ("a.js", "await import('../player/a.js');"),
+                           ("a.css", '@import "../player/a.css";')):
+            self.assertIn("web/player comes after web/drawing",
+                          self.complaint(f"code/web/drawing/{name}", text))
+        self.assertIn("must not import",
+                      self.complaint("code/web/drawing/a.js", "import '../../../exercises/a.js';"))
 
     def test_the_core_needs_the_standard_library_only(self):
-        self.write("code/raft/node/node.h", "#include <map>\n#include <fmt/format.h>\n")
         self.write("code/analysis/trace/event.h", "#include <fmt/format.h>\n")
-        (complaint,) = self.complaints()
-        self.assertTrue(complaint.startswith("code/raft/node/node.h: <fmt/format.h>"))
+        for folder in ("raft/node", "raft/server", "raftd/store"):
+            self.assertIn(f"code/{folder}/a.h:2: <fmt/format.h> is not of the standard library",
+                          self.complaint(f"code/{folder}/a.h",
+                                         "#include <map>\n#include <fmt/format.h>\n"))
 
-    def test_the_subfolders_of_the_service_are_ordered(self):
-        self.write("code/raftd/rpc/kv.h", '#include "service/tls/files.h"\n')
-        self.assertEqual(self.complaints(), [])
-        self.write("code/raftd/tls/files.h", '#include "service/rpc/kv.h"\n')
-        self.write("code/raftd/loose.h")
-        self.write("code/raftd/app/main.cpp", '#include "sim/simulation/stage.h"\n')
-        simulator, loose, backwards = self.complaints()
-        self.assertIn("part of the simulator", simulator)
-        self.assertIn("belongs in one of the subfolders", loose)
-        self.assertIn("rpc comes after tls", backwards)
+    def test_a_folder_includes_only_what_its_program_links(self):
+        for folder, header in (("raftd/store", "raft/net/replica.h"),
+                               ("raftd/security", "analysis/text/lines.h"),
+                               ("raftd/app", "analysis/linearizability/edn.h"),
+                               ("sim/member_sim", "raftd/base/duration.h")):
+            self.assertIn("does not link",
+                          self.complaint(f"code/{folder}/a.h", f'#include "{header}"\n'))
 
-    def test_a_subfolder_of_the_service_stays_small(self):
-        for number in range(include_graph.MAX_SERVICE_FILES + 1):
+    def test_the_folders_of_the_process_are_ordered(self):
+        self.write("code/raftd/rpc/kv.h", '#include "raftd/tls/files.h"\n')
+        self.assertIn("raftd/rpc comes after raftd/tls",
+                      self.complaint("code/raftd/tls/files.h", '#include "raftd/rpc/kv.h"\n'))
+
+    def test_a_folder_of_the_process_stays_small(self):
+        for number in range(include_graph.MAX_PROCESS_FILES):
             self.write(f"code/raftd/rpc/call_{number}.h")
-        (complaint,) = self.complaints()
-        self.assertIn("split it", complaint)
+        self.assertIn("split it", self.complaint("code/raftd/rpc/one_more.h"))
 
     def test_an_include_says_its_folder(self):
-        self.write("code/raft/node/node.h", '#include "gate.h"\n#include "../election/election.h"\n')
-        self.assertEqual(len(self.complaints()), 2)
+        for header in ("gate.h", "node/gate.h", "../core/log.h", "raft/core/../net/replica.h"):
+            self.assertIn("does not say its folder",
+                          self.complaint("code/raft/node/node.h", f'#include "{header}"\n'))
 
     def test_a_folder_that_is_not_in_the_list_is_noticed(self):
-        self.write("code/attic/old.h")
-        self.assertIn("no place in the list", self.complaints()[0])
+        self.assertIn("not one of the seven wings", self.complaint("code/attic/old/a.h"))
+        self.assertIn("no place in the list", self.complaint("code/raft/attic/old.h"))
+        self.assertIn("belongs in one of the folders", self.complaint("code/raftd/loose.h"))
+
+    def test_a_folder_that_a_pull_left_behind_is_ignored(self):
+        self.write("code/playground/__pycache__/assemble.pyc")
+        self.assertEqual(self.complaints(), [])
+
+
+class Maps(SmallHouse):
+    def setUp(self):
+        super().setUp()
+        self.table("code/README.md", *include_graph.WINGS)
+        for wing in include_graph.WINGS:
+            self.write(f"code/{wing}/CMakeLists.txt")
+            self.write(f"code/{wing}/first/a.h")
+            self.table(f"code/{wing}/README.md", "first")
+
+    def table(self, page, *names):
+        self.write(page, "".join(f"| [`{name}`]({name}) | Uses `other` |\n" for name in names))
+
+    def complaints(self):
+        return include_graph.map_complaints(self.root / "code")
+
+    def test_complete_maps_are_fine(self):
+        self.assertEqual(self.complaints(), [])
+
+    def test_a_wing_has_a_build_file_and_a_map(self):
+        (self.root / "code/sim/CMakeLists.txt").unlink()
+        (self.root / "code/web/README.md").unlink()
+        self.assertEqual(self.complaints(),
+                         ["code/sim has no CMakeLists.txt", "code/web/README.md is missing"])
+
+    def test_a_map_lists_each_folder_once(self):
+        self.table("code/README.md", *include_graph.WINGS[1:])
+        self.write("code/plain/second/a.h")
+        self.table("code/raft/README.md", "first", "first")
+        self.table("code/sim/README.md", "first", "gone")
+        self.assertEqual(self.complaints(), [
+            "code/README.md must list plain once", "code/plain/README.md must list second once",
+            "code/raft/README.md must list first once",
+            "code/sim/README.md must list gone no longer"])
 
 
 class StandardHeaders(SmallHouse):
@@ -125,6 +224,10 @@ class Style(unittest.TestCase):
     def test_450_lines_are_allowed_and_451_are_not(self):
         self.assertEqual(self.complaints("code/a.cpp", "\n" * 450), [])
         self.assertEqual(len(self.complaints("code/a.cpp", "\n" * 451)), 1)
+
+    def test_the_chapter_tests_keep_the_rules_of_tests(self):
+        self.assertEqual(self.complaints("code/tools/verify/node.h", "\n" * 451), [])
+        self.assertEqual(len(self.complaints("code/tools/verify/node.h", "x" * 101)), 1)
 
     def test_unfinished_work_is_found(self):
         self.assertEqual(len(self.complaints("code/a.cpp", "// TO" "DO: later\n")), 1)

@@ -1,146 +1,247 @@
 #!/usr/bin/python3
 """The include graph: which folder of code/ may include which.
 
-The chapters build on each other, and on nothing else. A folder may include itself and the folders
-that stand above it in this list, and no other. What stands above `net` is the libraries
-raft::core, raft::server and raft::store (code/CMakeLists.txt), which need the standard library and
-nothing else. One file of them touches the system: the one that performs disk operations.
+A folder may include itself and the folders that stand above it in this table, and no other. So a
+wing includes only earlier wings, and nothing in code/ includes a file of exercises/ or tests/. The
+same holds for the imports of JavaScript and CSS.
 """
 
+import os
 import re
 import sys
 from pathlib import Path
 
-ORDER = [
-    "plain",        # a standalone program for each chapter
-    "core",         # what every server links: the words, the log, majorities, chance
-    "background",   # chapter 1's toys: replication without consensus, clocks, generals
-    "node",         # the frame
-    "election",     # chapter 2
-    "replication",  # chapter 3
-    "safety",       # chapter 4
-    "membership",   # chapter 5
-    "compaction",   # chapter 8: snapshots, in the node
-    "clients",      # chapter 9: what clients ask and saw, and how a leader answers reads
-    "availability",  # chapter 10: what keeps a leader at work, and who may depose it
-    "storage",      # chapter 7: the write-ahead log, and the seam to the disk
-    "wire",         # what members say to each other, as bytes
-    "server",       # one server whole: node, log on disk, state machine, clients
-    "coordination",  # forwarding, membership changes and hand-over, for raftd and raft::net
-    "store",        # the service's state machine: keys with revisions, leases, watches
-    "security",     # chapter 12: users, roles, and the guard in front of the store
-    "net",          # raft::net: the event loop, the disk thread, TCP and TLS between replicas
-    "text",         # bytes as text that fits a screen
-    "trace",        # the events of a run, as JSON too: knows every part; no part knows it
-    "rendering",    # what a trace looks like
-    "invariants",   # the named promises, and who checks them
-    "member",       # everything that raftd decides: no threads, sockets or clocks
-    "linearizability",  # could it have been one server?
-    "simulation",   # the stage: time, network, disks, faults
-    "scenario",     # the language in which the stage is led
-    "bugs",         # real bugs, each as a part that replaces the right one
-    "plain_host",   # runs the plain Raft in the simulator
-    "explorer",     # exhaustive search over any node
-    "campaign",     # thousands of drawn runs
-    "member_sim",   # whole members, model clients and faults, checked against etcd's guarantees
-    "drawing",      # JavaScript: what the pages draw, from a trace
-    "player",       # JavaScript: the page that plays a trace
-    "live",         # JavaScript: the page that shows real members at work
-    "tutor",        # what judges the exercises, in the terminal and in the page
-    "playground",   # the page's face of the stage
-    "log_analysis",  # can these logs happen? Its page links to the playground
-    "step_panel",   # JavaScript: one step of a run, with the code that ran
-    "figure",       # JavaScript: a figure of the book, which plays in its page
-    "service",      # the process: the one room with sockets
-    "cli",          # the program: on top of all
-    "packaging",    # CMake and Python: installed data, manual pages, Debian packages
-    "cmake",        # CMake: the toolchain, the layers and the build's functions
-    "learn",        # shell: the parts of ./learn
+FOLDERS = {
+    "plain": [],  # a standalone program for each chapter, in any order
+    "raft": [
+        "core",         # what every server links: the words, the log, majorities, chance
+        "background",   # a small key-value state machine
+        "node",         # the frame
+        "election",     # chapter 2
+        "replication",  # chapter 3
+        "safety",       # chapter 4
+        "membership",   # chapter 5
+        "compaction",   # chapter 8: snapshots, in the node
+        "clients",      # chapter 9: what clients ask and saw, and how a leader answers reads
+        "availability",  # chapter 10: what keeps a leader at work, and who may depose it
+        "storage",      # chapter 7: the write-ahead log, and the seam to the disk
+        "wire",         # what members say to each other, as bytes
+        "server",       # one server whole: node, log on disk, state machine, clients
+        "coordination",  # forwarding, membership changes and hand-over, for raftd and raft::net
+        "net",          # raft::net: the event loop, the disk thread, TCP and TLS between replicas
+    ],
+    "analysis": [
+        "text",         # bytes as text that fits a screen
+        "trace",        # the events of a run, as JSON too: knows every part; no part knows it
+        "rendering",    # what a trace looks like
+        "invariants",   # the named promises, and who checks them
+        "linearizability",  # could it have been one server?
+        "log_analysis",  # can these logs happen?
+    ],
+    "raftd": [
+        "store",        # the service's state machine: keys with revisions, leases, watches
+        "security",     # chapter 12: users, roles, and the guard in front of the store
+        "member",       # everything that raftd decides: no threads, sockets or clocks
+        # The process:
+        "proto", "base", "http2", "tls", "auth", "datadir", "tracing", "metrics", "peer",
+        "runtime", "listener", "rpc", "http", "shutdown", "commands", "app", "systemd",
+    ],
+    "sim": [
+        "background",   # chapter 1's toys: replication without consensus, generals
+        "simulation",   # the stage: time, network, disks, faults
+        "scenario",     # the language in which the stage is led
+        "bugs",         # real bugs, each as a part that replaces the right one
+        "plain_host",   # runs the plain Raft in the simulator
+        "explorer",     # exhaustive search over any node
+        "campaign",     # thousands of drawn runs
+        "member_sim",   # whole members, model clients and faults, checked against etcd's guarantees
+        "tutor",        # what judges the exercises, in the terminal and in the page
+    ],
+    "web": [
+        "drawing",      # what the pages draw, from a trace
+        "step_panel",   # one step of a run, with the code that ran
+        "player",       # the page that plays a trace
+        "live",         # the page that shows real members at work
+        "exercise",     # an exercise in its page
+        "playground",   # the page's face of the stage
+        "logs",         # the page of the log checker, which links to the playground
+        "figure",       # a figure of the book, which plays in its page
+    ],
+    "tools": [
+        "verify",       # the tests of ./learn verify
+        "cli",          # the program: on top of all
+        "packaging",    # CMake and Python: installed data, manual pages, Debian packages
+        "cmake",        # CMake: the toolchain, the layers and the build's functions
+        "learn",        # shell: the parts of ./learn
+    ],
+}
+WINGS = list(FOLDERS)
+ORDER = ["plain"] + [f"{wing}/{folder}" for wing in WINGS for folder in FOLDERS[wing]]
+
+
+def between(first, last):
+    return ORDER[ORDER.index(first): ORDER.index(last) + 1]
+
+
+PROCESS = between("raftd/proto", "raftd/systemd")
+MAX_PROCESS_FILES = 26
+# What a folder must not include, although it comes earlier, and why.
+NOT_LINKED = [
+    (between("raftd/store", "raftd/security"), between("raft/net", "analysis/log_analysis"),
+     "raft::store"),
+    (between("raftd/member", "raftd/systemd"),
+     between("analysis/linearizability", "analysis/log_analysis"), "raftd"),
+    (between("sim/background", "web/figure"), PROCESS, "the simulator"),
 ]
 
-# The same rule holds for the subfolders of code/raftd/.
-SERVICE_ORDER = ["proto", "base", "http2", "tls", "auth", "datadir", "tracing", "metrics", "peer",
-                 "runtime", "listener", "rpc", "http", "shutdown", "commands", "app", "systemd"]
-MAX_SERVICE_FILES = 26
-# What raftd must not include, although it comes earlier.
-SIMULATOR = {"linearizability", "simulation", "scenario", "bugs", "plain_host", "explorer",
-             "campaign", "member_sim", "tutor", "playground"}
-
-STANDARD_ONLY = ORDER[: ORDER.index("net")]
+# The plain Raft, raft::core, raft::server and raft::store need only the standard library.
+STANDARD_ONLY = between("plain", "raft/coordination") + between("raftd/store", "raftd/security")
 TOUCHES_THE_SYSTEM = {"code/raft/storage/file_disk.cpp", "code/raft/storage/file_disk_system.cpp",
                       "code/plain/cluster/files.h", "code/plain/cluster/network.h",
                       "code/plain/cluster/warnings.h", "code/plain/clients/terminal.h",
                       "code/plain/security/network.h", "code/plain/security/tls.h"}
-SYSTEM = re.compile(r'^\s*#\s*include\s*<([^>]+)>', re.MULTILINE)
-INCLUDE = re.compile(r'^\s*#\s*include\s*"([^"]+)"', re.MULTILINE)
+# These are compiled with a bare g++ command, verify together with a reader's files.
+INCLUDES_BY_FILE_NAME = ("plain", "tools/verify")
+FONTS = "docs/_static/fonts"  # the pages embed the book's
+
+SYSTEM = re.compile(r'^[ \t]*#\s*include\s*<([^>]+)>', re.MULTILINE)
+INCLUDE = re.compile(r'^[ \t]*#\s*include\s*"([^"]+)"', re.MULTILINE)
+IMPORT = re.compile(r"""\b(?:from|import)\s*\(?['"](\.\.?/[^'"]+)['"]""")
+
+
+def folder_of(path):
+    """The entry of ORDER that a path relative to code/ would be in."""
+    parts = path.split("/")
+    return "plain" if parts[0] == "plain" else "/".join(parts[:2])
+
+
+def subfolders(folder):
+    """Their names. After a pull, Git may leave a folder that has only ignored files."""
+    return sorted(p.name for p in folder.glob("*") if p.is_dir() and any(sources_below(p)))
+
+
+def sources_below(folder):
+    return (file for file in sorted(folder.rglob("*"))
+            if file.is_file() and not {"__pycache__", "node_modules"} & set(file.parts))
 
 
 def complaints(code):
     """A sentence for each include that goes the wrong way below the folder `code`."""
-    found = []
-    for folder in sorted(p for p in code.iterdir() if p.is_dir() and any(p.iterdir())):
-        if folder.name not in ORDER:
-            found.append(f"code/{folder.name} has no place in the list of {__file__}")
+    found = list(unknown_folders(code))
+    outside = headers_outside(code.parent)
+    for file in sources_below(code):
+        path = file.relative_to(code).as_posix()
+        is_cpp = file.suffix in (".h", ".cpp")
+        if folder_of(path) not in ORDER:
+            if is_cpp and path.count("/") < 2:
+                found.append(f"code/{path} belongs in one of the folders of a wing")
+        elif is_cpp:
+            found += wrong_includes(file, path, outside)
+        elif file.suffix in (".js", ".mjs", ".css"):
+            found += wrong_imports(file, path)
+    return found + [
+        f"code/{folder} has more than {MAX_PROCESS_FILES} files; split it"
+        for folder in PROCESS if len(list(code.glob(f"{folder}/*"))) > MAX_PROCESS_FILES]
+
+
+def unknown_folders(code):
+    for wing in subfolders(code):
+        if wing not in WINGS:
+            yield f"code/{wing} is not one of the seven wings: {', '.join(WINGS)}"
+        elif wing != "plain":
+            yield from (f"code/{wing}/{folder} has no place in the list of {__file__}"
+                        for folder in subfolders(code / wing) if folder not in FOLDERS[wing])
+
+
+def headers_outside(root):
+    """Maps each name under which a file of exercises/ or tests/ can be included to its path."""
+    paths = [file.relative_to(root) for top in ("exercises", "tests")
+             for file in sources_below(root / top) if file.suffix in (".h", ".cpp")
+             and "fake_macos" not in file.parts]  # it stands in for system headers
+    return {"/".join(path.parts[start:]): path.as_posix()
+            for path in paths for start in range(len(path.parts))
+            if not root.joinpath("code", *path.parts[start:]).is_file()}
+
+
+def matches(pattern, file, path):
+    """Each match's place, as in a compiler's message, and the name that it includes."""
+    text = file.read_text(encoding="utf-8")
+    for match in pattern.finditer(text):
+        line = text.count("\n", 0, match.start(1)) + 1
+        yield f"code/{path}:{line}", match[1]
+
+
+def wrong_includes(file, path, outside):
+    folder = folder_of(path)
+    for place, header in matches(INCLUDE, file, path):
+        if folder in INCLUDES_BY_FILE_NAME and is_of_the_plain_raft(file, path, header):
             continue
-        allowed = ORDER[: ORDER.index(folder.name) + 1]
-        for file in sorted(folder.rglob("*")):
-            if file.suffix in (".h", ".cpp"):
-                name = f"code/{file.relative_to(code)}"
-                found += wrong_includes(code, file, name, allowed)
-                if folder.name in STANDARD_ONLY and name not in TOUCHES_THE_SYSTEM:
-                    found += foreign_includes(file, name)
-    return found + list(service_complaints(code))
+        if header in outside:
+            yield f'{place}: "{header}" is {outside[header]}, which code/ must not include'
+        elif ".." in header or folder_of(header) not in ORDER:
+            yield f'{place}: "{header}" does not say its folder; write "wing/folder/file.h"'
+        else:
+            yield from wrong_way(f'{place}: "{header}"', folder, folder_of(header))
+    for place, header in matches(SYSTEM, file, path):
+        if header in outside:
+            yield f"{place}: <{header}> is {outside[header]}, which code/ must not include"
+        elif header.split("/")[0] in (*WINGS, ".."):
+            yield f"{place}: <{header}> is a header of this repository; write it in quotes"
+        elif (folder in STANDARD_ONLY and f"code/{path}" not in TOUCHES_THE_SYSTEM
+              and not re.fullmatch("[a-z_]+", header)):
+            yield (f"{place}: <{header}> is not of the standard library, which is all that "
+                   f"raft::core, raft::server and raft::store use")
+
+
+def is_of_the_plain_raft(file, path, header):
+    """Whether `header` is in the wing or folder of `file`, or is one of a reader's files."""
+    code = file.parents[path.count("/")]
+    target = os.path.normpath(Path(path).parent / header)
+    return (folder_of(target) == folder_of(path) and (code / target).is_file()) or (
+        folder_of(path) != "plain" and "/" not in header and any(code.glob(f"plain/*/{header}")))
+
+
+def wrong_imports(file, path):
+    for place, name in matches(IMPORT, file, path):
+        target = os.path.normpath(Path("code", path).parent / name)
+        if not target.startswith(("code/", FONTS)):
+            yield f'{place}: "{name}" is {target}, which code/ must not import'
+        elif (folder := folder_of(target.removeprefix("code/"))) in ORDER:
+            yield from wrong_way(f'{place}: "{name}"', folder_of(path), folder)
+
+
+def wrong_way(include, folder, target):
+    if ORDER.index(target) > ORDER.index(folder):
+        yield f"{include} goes the wrong way: {target} comes after {folder}"
+    for folders, targets, program in NOT_LINKED:
+        if folder in folders and target in targets:
+            yield f"{include} is in {target}, which {program} does not link"
 
 
 def map_complaints(code):
-    """A sentence for each folder that the tables of code/README.md do not list exactly once."""
-    rows = re.findall(r"^\| (`.*?) \|", (code / "README.md").read_text(encoding="utf-8"), re.M)
-    listed = re.findall(r"`(\w+)`", " ".join(rows))
-    return [f"code/README.md must list {folder} {'once' if folder in ORDER else 'no longer'}"
-            for folder in sorted({*ORDER, *listed}) if listed.count(folder) != (folder in ORDER)]
+    """A sentence for each file that a wing lacks, and each folder that its README gets wrong."""
+    found = list(wrong_rows(code, "README.md", WINGS))
+    for wing in WINGS:
+        if not (code / wing / "CMakeLists.txt").is_file():
+            found.append(f"code/{wing} has no CMakeLists.txt")
+        found += wrong_rows(code, f"{wing}/README.md", subfolders(code / wing))
+    return found
 
 
-def service_complaints(code):
-    """A sentence for each file of code/raftd/ that breaks the order of its subfolders."""
-    service = code / "service"
-    for file in sorted(service.rglob("*")):
-        name = f"code/{file.relative_to(code)}"
-        if file.is_dir() and len(list(file.iterdir())) > MAX_SERVICE_FILES:
-            yield f"{name} has more than {MAX_SERVICE_FILES} files; split it"
-        if file.suffix not in (".h", ".cpp"):
-            continue
-        folder = file.relative_to(service).parts[0]
-        if folder not in SERVICE_ORDER:
-            yield f"{name} belongs in one of the subfolders {', '.join(SERVICE_ORDER)}"
-            continue
-        later = SERVICE_ORDER[SERVICE_ORDER.index(folder) + 1:]
-        for header in INCLUDE.findall(file.read_text(encoding="utf-8")):
-            parts = header.split("/")
-            if parts[0] in SIMULATOR:
-                yield f'{name}: "{header}" is part of the simulator, which raftd does not link'
-            elif parts[0] == "service" and parts[1] in later:
-                yield f'{name}: "{header}" goes the wrong way: {parts[1]} comes after {folder}'
-
-
-def wrong_includes(code, file, name, allowed):
-    text = file.read_text(encoding="utf-8")
-    for match in INCLUDE.finditer(text):
-        line = text.count("\n", 0, match.start(1)) + 1
-        target = match[1].split("/")[0]
-        if name.startswith("code/plain/") and (file.parent / match[1]).is_file():
-            continue  # each version must build with a bare g++ command
-        if "/" not in match[1] or target == "..":
-            yield f'{name}:{line}: "{match[1]}" does not say its folder; write "folder/file.h"'
-        elif target not in allowed:
-            yield (f'{name}:{line}: "{match[1]}" goes the wrong way: {allowed[-1]} may include '
-                   f'only {", ".join(allowed)}')
-
-
-def foreign_includes(file, name):
-    for header in SYSTEM.findall(file.read_text(encoding="utf-8")):
-        if not re.fullmatch("[a-z_]+", header):
-            yield (f"{name}: <{header}> is not of the standard library, which is all that "
-                   f"raft::core, raft::server and raft::store use")
+def wrong_rows(code, page, folders):
+    """The first column of the page's tables has the names, in backticks. The plain Raft's page is
+    arranged by chapter instead, and links to them."""
+    if not (code / page).is_file():
+        yield f"code/{page} is missing"
+        return
+    text = (code / page).read_text(encoding="utf-8")
+    if page == "plain/README.md":
+        listed = list(set(re.findall(r"\[`(\w+)`\]\(\1\)", text)))
+    else:
+        listed = re.findall(r"`(\w+)/?`", " ".join(re.findall(r"^\| (\[?`.*?) \|", text, re.M)))
+    for folder in sorted({*folders, *listed}):
+        if listed.count(folder) != (folder in folders):
+            yield f"code/{page} must list {folder} {'once' if folder in folders else 'no longer'}"
 
 
 def main(root):

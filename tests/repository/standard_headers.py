@@ -44,14 +44,15 @@ def missing(text):
     return [h for h, uses in USES.items() if h not in included and uses.search(code)]
 
 
-def is_plain_database(header):
-    """Its files are read as one program, and rely on what raft.h and text.h include."""
-    return header.parents[1].name == "plain" and header.name != "raft.h"
+def is_read_as_one_program(header):
+    """The plain database relies on what raft.h and text.h include, and so do the chapter tests."""
+    return (header.parents[1].name == "plain" and header.name != "raft.h"
+            or header.match("tools/verify/*"))
 
 
 def complaints(code):
     return [f"{header.relative_to(code.parent)} uses names of <{name}> and does not include it"
-            for header in sorted(code.rglob("*.h")) if not is_plain_database(header)
+            for header in sorted(code.rglob("*.h")) if not is_read_as_one_program(header)
             for name in missing(header.read_text(encoding="utf-8"))] + [
                 f"{path.relative_to(code.parent)} uses fmt::join and lacks {RANGES}"
                 for path in sorted((*code.rglob("*.h"), *code.rglob("*.cpp")))

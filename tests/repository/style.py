@@ -58,7 +58,7 @@ def of_file(name, text):
 
 
 def of_source(name, lines):
-    if not name.startswith("code/"):
+    if not name.startswith("code/") or name.startswith("code/tools/verify/"):  # these are tests
         return
     # The plain Raft keeps the whole algorithm in one file; tests/sim/plain_host limits the total.
     if len(lines) > LONGEST_FILE and not re.fullmatch(r"code/plain/\w+/raft\.h", name):

@@ -23,15 +23,21 @@ from pathlib import Path
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 STANDARD = re.compile(r"^#include <([a-z_]+)>", re.MULTILINE)
 # Not part of a library: the programs' and the page's own.
-PRIVATE = ("cli", "playground", "service")
+PRIVATE = ("plain/", "raftd/", "web/", "tools/")
+PUBLIC = ("raftd/store/", "raftd/security/", "raftd/member/")
+
+
+def library_headers(code):
+    paths = (p.relative_to(code).as_posix() for p in sorted(code.glob("*/*/*.h")))
+    return [path for path in paths if path.startswith(PUBLIC) or not path.startswith(PRIVATE)]
 
 
 def closures(code):
     """All headers that each header brings, itself too."""
-    paths = [p.relative_to(code).as_posix() for p in sorted(code.glob("*/*.h"))]
+    paths = library_headers(code)
     direct = {path: [i for i in INCLUDE.findall((code / path).read_text(encoding="utf-8"))
                      if i in paths]
-              for path in paths if path.split("/")[0] not in PRIVATE}
+              for path in paths}
     found = {}
 
     def closure(path):
@@ -78,8 +84,8 @@ def compiled(compiler, arguments, text=""):
 
 def precompile(code, compiler, folder):
     """A header in `folder` with all that the headers of `code` include of the standard library."""
-    names = {name for path in code.glob("*/*.h")
-             for name in STANDARD.findall(path.read_text(encoding="utf-8"))}
+    names = {name for path in library_headers(code)
+             for name in STANDARD.findall((code / path).read_text(encoding="utf-8"))}
     header = Path(folder) / "standard.h"
     header.write_text("".join(f"#include <{name}>\n" for name in sorted(names)), encoding="utf-8")
     error = compiled(compiler, ["-x", "c++-header", str(header), "-o", f"{header}.gch"])
