@@ -66,7 +66,10 @@ class Sandboxes:
 
     def for_cpp(self, recipe: Recipe, files: Iterable[Path] = ()) -> Sandbox:
         inputs = (path for path in recipe.inputs if not path.is_relative_to(PLAIN))
-        return self.system.hiding(PLAIN).reading(chain(
+        files = list(files)
+        # Only a debugging exercise needs the chapter tests.
+        hidden = {PLAIN, chapter_tests.SCRIPT.parent}.difference(files)
+        return self.system.hiding(*hidden).reading(chain(
             tool_files([recipe.compile[0], *CPP_TOOLS]), inputs, files))
 
     def for_own_raft(self, recipe: Recipe) -> Sandbox:

@@ -1,5 +1,6 @@
-"""Builds what a check needs when the student first reaches it. code/tools/learn/programs.sh decides what
-that is, and shows the progress. Without ./learn, as in an installed tutor, `raft` checks all."""
+"""Builds what a check needs when the student first reaches it. code/tools/learn/programs.sh decides
+what that is, and shows the progress. Without ./learn, as in an installed tutor, `raft` checks
+all."""
 
 import functools
 import os

@@ -208,8 +208,8 @@ class Exercise:
                 + f"```text\n./learn run {path} --transcript\n```")
 
     def for_the_judge(self, file):
-        """Its facts, and the texts that it is judged by, as code/sim/tutor/judge.h reads them. `file`
-        is what the reader calls what he has written."""
+        """Its facts, and the texts that it is judged by, as code/sim/tutor/judge.h reads them.
+        `file` is what the reader calls what he has written."""
         facts = {"kind": self.kind, "file": file, "without": self.without}
         if self.kind == "reproduce":
             return {**facts, "node": self.node}

@@ -7,6 +7,8 @@ from pathlib import Path
 from locations import INSTALLED, MY, ROOT
 
 CODE = ROOT / "code"
+# Saved solutions include headers without their wing, as in "core/random.h".
+INCLUDE_PATH = (CODE, CODE / "raft", CODE / "raftd", CODE / "sim", ROOT / "exercises/tutor")
 # For clangd and its like, which look for this file above the one that is open.
 FLAGS = ("-xc++-header", "-std=c++2b", "-Wall", "-Wextra", "-D_GLIBCXX_ASSERTIONS", "-I../code",
          "-I../code/raft", "-I../code/raftd", "-I../code/sim", "-I../exercises/tutor",
@@ -31,7 +33,7 @@ def included_headers(file: Path) -> set[Path]:
     while pending:
         text = pending.pop().read_text(encoding="utf-8")
         for name in re.findall(r'^#include "(.+)"', text, re.MULTILINE):
-            for header in (CODE / name, ROOT / "exercises/tutor" / name):
+            for header in (folder / name for folder in INCLUDE_PATH):
                 if header.exists() and header not in found:
                     found.add(header)
                     pending.append(header)

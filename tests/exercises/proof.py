@@ -15,7 +15,7 @@ import tomllib
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-sys.path[:0] = [str(ROOT / "exercises/tutor"), str(ROOT / "tests/repository")]
+sys.path[:0] = [str(ROOT / "exercises/tutor"), str(ROOT / "tests/book")]
 sys.path.append(str(ROOT / "exercises/grader"))
 
 import program  # noqa: E402

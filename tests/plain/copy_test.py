@@ -23,7 +23,8 @@ class Copy(ReaderTest):
                     self.assertIn(name.decode(), files)
                 self.assertEqual(os.access(self.folder / "ask", os.X_OK), 6 <= chapter <= 13)
                 self.assertEqual(os.access(self.folder / "certify", os.X_OK), chapter in (12, 13))
-                found = subprocess.check_output([ROOT / "code/tools/cli/chapter_of.sh", self.folder])
+                found = subprocess.check_output(
+                    [ROOT / "code/tools/cli/chapter_of.sh", self.folder])
                 self.assertEqual(int(found), 4 if chapter == 14 else chapter)
 
     def test_one_changed_file_stops_the_whole_copy(self):
@@ -54,7 +55,8 @@ class Copy(ReaderTest):
         shutil.copy(ROOT / "code/chapter_versions.txt", self.home / "code")
         environment = os.environ | {"RAFT_EXERCISES_DIR": str(self.home / "installed")}
         for chapter, made in ((2, "installed/database"), (13, "my/database"), (14, "my/fuzzer")):
-            subprocess.check_output([self.home / "code/tools/cli/copy.sh", str(chapter)], env=environment)
+            subprocess.check_output([self.home / "code/tools/cli/copy.sh", str(chapter)],
+                                    env=environment)
             self.assertTrue((self.home / made / "raft.h").is_file())
             (self.home / "learn").touch()  # from here on, it is a checkout
 

@@ -46,7 +46,8 @@ class Workflows(unittest.TestCase):
         self.assertLessEqual({".ci/run", ".ci/release", "site", "package"}, called)
 
     def test_the_weekly_run_and_a_release_cover_every_group_of_test_areas(self):
-        areas = tomllib.loads((ROOT / "tests/repository/runner/tiers.toml").read_text(encoding="utf-8"))
+        areas = tomllib.loads(
+            (ROOT / "tests/repository/runner/tiers.toml").read_text(encoding="utf-8"))
         groups = {area["rotation"] for area in areas.values() if "rotation" in area}
         self.assertCountEqual(yaml.safe_load(JOBS["weekly.yml (test)"]["with"]["groups"]), groups)
         self.assertIn("inputs.groups", JOBS["ci.yml (test)"]["strategy"]["matrix"]["group"])

@@ -2,22 +2,21 @@
 # ./learn coverage.
 
 do_coverage() { # do_coverage [FOLDER...]: with folders, runs and reports only those
-  local folder build=build/coverage programs=() sources=()
+  local folder path program build=build/coverage programs=() sources=()
   for folder; do
-    if [[ ! -d code/$folder ]] || ! glob_matches "tests/$folder"/*_test.cpp; then
-      usage_error "./learn coverage $folder: expected a folder of code/ with C++ tests in tests/"
-    fi
-    programs+=("$build/bin/$folder-tests")
-    sources+=("code/$folder")
+    path=$(tested_folder "$folder") || usage_error \
+      "./learn coverage $folder: expected a folder with C++ tests, such as node or raft/node"
+    programs+=("$build/bin/${path##*/}-tests")
+    sources+=("$path")
   done
   require_packages "${BUILD_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${COVERAGE_PACKAGES[@]}"
-  if (($# > 0)); then build_with_coverage "${@/%/-tests}"; else build_with_coverage all; fi
+  if (($# > 0)); then build_with_coverage "${programs[@]##*/}"; else build_with_coverage all; fi
 
   rm -rf "$build/profiles" "$build/html"
   if (($# > 0)); then
-    for folder; do
+    for program in "${programs[@]}"; do
       LLVM_PROFILE_FILE=$CHECKOUT/$build/profiles/%c%m.profraw \
-        required_phase "testing $folder (coverage)" test-coverage "$build/bin/$folder-tests"
+        required_phase "running ${program##*/} (coverage)" test-coverage "$program"
     done
   else
     phase "testing (coverage)" test-coverage ctest --preset coverage || {
@@ -39,6 +38,16 @@ do_coverage() { # do_coverage [FOLDER...]: with folders, runs and reports only t
   say ""
   llvm-cov-19 report --show-region-summary=false "${inputs[@]}"
   say "" "Line-by-line report: $(user_path "$build/html/index.html")"
+}
+
+tested_folder() { # tested_folder [WING/]FOLDER: prints its path in code/, if it has C++ tests
+  local path
+  for path in code/*/*; do
+    [[ /$path == */"${1%/}" ]] && glob_matches "tests/${path#code/}"/*_test.cpp || continue
+    echo "$path"
+    return
+  done
+  return 1
 }
 
 build_with_coverage() { # build_with_coverage TARGET...

@@ -27,7 +27,8 @@ def cache_value(build: Path, name: str) -> str:
     cache = build / "CMakeCache.txt"
     found = re.search(rf"^{name}:\w+=(.*)$", cache.read_text(encoding="utf-8"), re.MULTILINE)
     if found is None:
-        raise ValueError(f"{cache} has no {name}. Configure it with code/tools/packaging/zig.cmake.")
+        raise ValueError(
+            f"{cache} has no {name}. Configure it with code/tools/packaging/zig.cmake.")
     return found[1]
 
 

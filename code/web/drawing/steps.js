@@ -1,8 +1,8 @@
 /**
- * The events of a run in larger pieces, as in code/analysis/rendering/steps.h: a step is what one server did
- * at one moment. The trace says where each begins (`opens`) and which events bring nothing new
- * (`quiet`); a trace that says neither is taken event by event. Links that are cut or restored
- * together are one step.
+ * The events of a run in larger pieces, as in code/analysis/rendering/steps.h: a step is what one
+ * server did at one moment. The trace says where each begins (`opens`) and which events bring
+ * nothing new (`quiet`); a trace that says neither is taken event by event. Links that are cut or
+ * restored together are one step.
  */
 
 import { isLinkChange } from './link_changes.js';

@@ -1,7 +1,7 @@
 /**
  * The same figure as a playground, in which the reader leads the run, and back again. The
- * playground (code/web/playground) and its module come when somebody wants them for the first time. It
- * begins at the moment at which the figure stands, and keeps what was done in it.
+ * playground (code/web/playground) and its module come when somebody wants them for the first time.
+ * It begins at the moment at which the figure stands, and keeps what was done in it.
  */
 
 import { h } from '../drawing/html.js';

@@ -4,7 +4,8 @@
  *
  *     const feed = new Feed('http://127.0.0.1:2378', { tell, up, down });
  *
- * `tell` hears each event (code/web/drawing/trace.js), `up` and `down` when the member is there or not.
+ * `tell` hears each event (code/web/drawing/trace.js), `up` and `down` when the member is there or
+ * not.
  */
 
 import { parseLine } from '../drawing/trace.js';

@@ -68,8 +68,8 @@ def pieces_of_bugs(root, regions):
         text = file.read_text(encoding="utf-8")
         for name in re.findall(r"^struct (\w+) : ", text, re.MULTILINE):
             lines, first = regions.piece(text, name)
-            pieces[f"bug#{name}"] = {"part": name, "file": f"code/sim/bugs/{file.name}", "line": first,
-                                     "text": lines}
+            pieces[f"bug#{name}"] = {"part": name, "file": f"code/sim/bugs/{file.name}",
+                                     "line": first, "text": lines}
     return pieces
 
 

@@ -11,7 +11,7 @@ import { h } from '../drawing/html.js';
  */
 export function bookLink(page, text) {
   const { pathname, protocol } = location;
-  if (pathname.includes('/_static/playground/')) return h('a', { href: `../../../${page}` }, text);
+  if (pathname.includes('/_static/playground/')) return h('a', { href: `../../${page}` }, text);
   if (protocol !== 'file:' || !pathname.endsWith('/playground/playground.html')) return null;
   return h('a', { href: `../book/html/${page}`, title: './learn book builds this page' }, text);
 }

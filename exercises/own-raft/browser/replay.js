@@ -1,4 +1,4 @@
-/** Shows the player (code/web/player): whole in a dialog, or only its servers in a small preview. */
+/** Shows the player (code/web/player): whole in a dialog, or its servers in a small preview. */
 
 import { h } from '../../../code/web/drawing/html.js';
 import { button } from './controls.js';

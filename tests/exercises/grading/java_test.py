@@ -240,7 +240,8 @@ class InAClass(unittest.TestCase):
         room = Classroom(self.addCleanup)
         room.add("cpp", {OWN_RAFT: (ROOT / "tests/exercises/election_only.h").read_bytes()
                          + b"using OwnRaft = raft::ElectionOnly;\n"})
-        room.add("python", {"raft.py": (ROOT / "tests/exercises/own_raft_pipe/election.py").read_bytes()})
+        room.add("python",
+                 {"raft.py": (ROOT / "tests/exercises/own_raft_pipe/election.py").read_bytes()})
         room.add("js", {"raft.js": (ROOT / "tests/exercises/javascript/raft.js").read_bytes()})
         room.add("go", {"raft.go": go_test.SOLUTION})
         room.add("java", inside("my/own-raft", {

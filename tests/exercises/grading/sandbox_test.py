@@ -272,7 +272,7 @@ class Cpp(InClassroom):
         exam = write(self.room.top / "exam.txt")
         hidden = [exam, EXERCISES["1.1"].solution, ROOT / "tests/exercises/one_class.h",
                   self.room.add("bob", solutions("1.1")) / path_of("1.1"),
-                  "../../../code/plain/election/raft.h"]
+                  "../../../code/plain/election/raft.h", "../../../code/tools/verify/quorums.h"]
         checks = "".join(f'#if __has_include("{file}")\n#error can read {file}\n#endif\n'
                          for file in hidden)
         checks += f"""

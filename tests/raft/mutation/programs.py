@@ -10,6 +10,7 @@ from pathlib import Path
 
 from mutants import CLANG, FLAGS
 
+WINGS = ["raft", "analysis", "sim"]  # where the folders below are
 # In the order in which they are asked: a mutant's own folder first, then the others.
 PARTS = ["core", "node", "election", "replication", "safety", "membership"]
 JUDGES = ["invariants", "bugs"]
@@ -35,12 +36,16 @@ class Programs:
                 f"-I{self.root}/tests", f"-I{self.root}/tests/raft/mutation",
                 f'-DRAFT_SOURCE_DIR="{self.root}"']
 
+    def files(self, top, folder, pattern):
+        return [path for wing in WINGS
+                for path in sorted((self.root / top / wing / folder).glob(pattern))]
+
     def tests_of(self, folder):
-        return sorted((self.root / "tests" / folder).glob("*_test.cpp"))
+        return self.files("tests", folder, "*_test.cpp")
 
     def library(self, folders):
         for folder in folders:
-            for path in sorted((self.root / "code" / folder).glob("*.cpp")):
+            for path in self.files("code", folder, "*.cpp"):
                 changed = self.overlay / path.relative_to(self.root)
                 yield folder, changed if changed.exists() else path
 
@@ -67,11 +72,11 @@ class Programs:
         objects, together = [], {}
         for folder, path in sources:
             if folder in BY_THEMSELVES or path.name == "window_svg.cpp":
-                where = "changed" if path.is_relative_to(self.overlay) else path.parent.parent.name
+                where = "changed" if path.is_relative_to(self.overlay) else path.parents[2].name
                 objects.append(f"objects/{where}-{folder}-{path.stem}.o")
                 lines.append(f"build {objects[-1]}: compile {path}")
             else:
-                together.setdefault((path.parent.parent.name, folder), []).append(path)
+                together.setdefault((path.parents[2].name, folder), []).append(path)
         for (where, folder), paths in together.items():
             name = f"{where}-{folder}-{'tests' if paths[0].stem.endswith('_test') else 'all'}"
             write_if_changed(self.build / f"{name}.cpp",

@@ -40,7 +40,8 @@ raft/election/election.h raft/election/election_timer.h
 raft/replication/progress.h raft/replication/replication.h
 raft/safety/commit_current_term_only.h raft/safety/durability.h raft/safety/election_restriction.h
 raft/membership/catch_up.h raft/membership/commit_before_change.h raft/membership/configuration.h
-raft/membership/joint_consensus.h raft/membership/membership.h raft/membership/one_change_at_a_time.h
+raft/membership/joint_consensus.h raft/membership/membership.h
+raft/membership/one_change_at_a_time.h
 """.split()
 
 
@@ -67,7 +68,7 @@ def options():
 
 
 def folder_of(file):
-    return file.split("/")[1]
+    return Path(file).parent.name
 
 
 # ---- all mutants in one program
@@ -163,7 +164,7 @@ class Result:
         return [row for row in self.rows if row["ending"] == "survived" and not row["why"]]
 
     def table(self):
-        lines = [f"{'file':40} {'mutants':>8} {'killed':>7} {'by own tests':>13} {'explained':>10} "
+        lines = [f"{'file':45} {'mutants':>8} {'killed':>7} {'by own tests':>13} {'explained':>10} "
                  f"{'survived':>9} {'no program':>11}"]
         names = dict.fromkeys(row["file"] for row in self.rows)
         for name in (*names, "all"):
@@ -171,7 +172,7 @@ class Result:
             ending = Counter(row["ending"] for row in rows)
             refused, survived = ending["does not compile"], ending["survived"]
             explained = sum(row["why"] is not None for row in rows)
-            lines.append(f"{name:40} {len(rows):8} {len(rows) - refused - survived:7} "
+            lines.append(f"{name:45} {len(rows):8} {len(rows) - refused - survived:7} "
                          f"{sum(row['own'] for row in rows):13} {explained:10} "
                          f"{survived - explained:9} {refused:11}")
         return "\n".join(lines)

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 """Benchmarks a three-member raftd cluster and, if etcd is installed, an etcd cluster beside it.
 
-Each client sends its requests to the leader, one at a time. The clients (tests/raftd/service/load/) are
-minimal, because gRPC clients would use more CPU than the members. The two clusters take short
+Each client sends its requests to the leader, one at a time. The clients (tests/raftd/service/load/)
+are minimal, because gRPC clients would use more CPU than the members. The two clusters take short
 turns, so that other load on the machine affects both. The tables show the median of the turns, and
 the median of the ratios of adjacent turns.
 

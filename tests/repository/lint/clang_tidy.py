@@ -95,10 +95,8 @@ class Tidy:
             unit = Path(scratch, "UnifiedSource" + (".c" if files[0].suffix == ".c" else ".cpp"))
             unit.write_text("".join(f'#include "{file}"  // NOLINT\n' for file in files),
                             encoding="utf-8")
-            # Programs that use the installed library include "raft/node/node.h".
-            Path(scratch, "raft").symlink_to(self.root / "code")
             own = dict.fromkeys(flag for file in files for flag in self.checked[file])
-            flags = ("-w", *ANALYZER_LIMIT, *own, f"-I{scratch}")
+            flags = ("-w", *ANALYZER_LIMIT, *own)
             return cache.unless_passed(partial(self.key, unit, flags, checks),
                                        partial(self.findings, files, unit, flags, checks))
 

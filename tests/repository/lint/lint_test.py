@@ -354,7 +354,8 @@ class Apt(unittest.TestCase):
             return dict(re.findall(r"([\w+.-]+):<(.+?)>", text))
 
         known = libraries((lint.ROOT / "code/tools/learn/packages.sh").read_text(encoding="utf-8"))
-        areas = tomllib.loads((lint.ROOT / "tests/repository/runner/tiers.toml").read_text(encoding="utf-8"))
+        areas = tomllib.loads(
+            (lint.ROOT / "tests/repository/runner/tiers.toml").read_text(encoding="utf-8"))
         script = ('. code/tools/learn/packages.sh && . code/tools/learn/test_packages.sh && '
                   'packages_for_tests "$@"')
         needs = areas["lint"]["needs"]

@@ -139,7 +139,8 @@ def naming_problems(scenarios: list[pathlib.Path]) -> list[str]:
                  for file in sorted(GOLDEN.glob("*/*"))
                  if file.suffix in (".txt", ".svg") and name_of(file) not in names]
     chapters = {scenario.parent.name for scenario in scenarios if scenario.parent.name[0].isdigit()}
-    problems += [f"tests/sim/golden/{chapter}/ must have exactly one transcript. See golden.py --help."
+    problems += [f"tests/sim/golden/{chapter}/ must have exactly one transcript. "
+                 "See golden.py --help."
                  for chapter in sorted(chapters) if len(list(GOLDEN.glob(f"{chapter}/*.txt"))) != 1]
     return problems
 

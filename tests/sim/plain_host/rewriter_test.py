@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The rewriter (code/sim/plain_host/rewriter/): its marks must agree with gcov on the original code."""
+"""The marks of code/sim/plain_host/rewriter/ must agree with gcov on the original code."""
 
 import os
 import re
@@ -17,8 +17,9 @@ from plain_source import CHAPTER_VERSIONS  # noqa: E402
 FIXTURES = Path(__file__).resolve().parent / "rewriter"
 CODE = FIXTURES.parents[3] / "code"
 STYLES = (FIXTURES / "styles.txt").read_text(encoding="utf-8")
-RECORDER = [FIXTURES / "print_recording.cpp", "analysis/trace/code_path.cpp", "analysis/rendering/code_listing.cpp",
-            "analysis/text/lines.cpp", "analysis/text/readable.cpp"]
+RECORDER = [FIXTURES / "print_recording.cpp", "analysis/trace/code_path.cpp",
+            "analysis/rendering/code_listing.cpp", "analysis/text/lines.cpp",
+            "analysis/text/readable.cpp"]
 MACROS = """#define BOTH a(); \\
   b()
 #define ALIAS BOTH
@@ -39,7 +40,7 @@ SAFE_USES = ("if (c) { BOTH; }", 'TRACE("x"); d();', "if (c) ONE; else d();", 'i
 
 def rewrite(text: str, marks: str, awk: str = "awk",
             headers: str = "") -> subprocess.CompletedProcess[str]:
-    scripts = [word for path in CODE.glob("plain_host/rewriter/*.awk") for word in ("-f", path)]
+    scripts = [word for path in CODE.glob("sim/plain_host/rewriter/*.awk") for word in ("-f", path)]
     settings = {"LC_ALL": "C", "SOURCE": '/a "b\\/raft.h', "NAME": "raft.h", "MARKS": marks,
                 "RULES": os.devnull, "HEADERS": headers}
     return subprocess.run([*awk.split(), *scripts], env=os.environ | settings, input=text,

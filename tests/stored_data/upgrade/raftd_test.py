@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[2]
-sys.path += [str(TESTS / "service"), str(TESTS / "processes")]
+sys.path += [str(TESTS / "raftd/service"), str(TESTS / "raftd/processes")]
 
 from cluster import free_ports, wait_until  # noqa: E402
 from grpc_cluster import GrpcCluster  # noqa: E402

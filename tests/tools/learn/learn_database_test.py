@@ -75,7 +75,8 @@ class Database(unittest.TestCase):
         for name in ("learn", "plain", "chapter_versions.txt", "tools/cli/plain_files.sh"):
             (self.root / "code" / name).symlink_to(ROOT / "code" / name)
         self.port = free_ports()
-        script = Path(shutil.copy(ROOT / "code/tools/cli/database.sh", self.root / "code/tools/cli"))
+        script = Path(shutil.copy(ROOT / "code/tools/cli/database.sh",
+                                  self.root / "code/tools/cli"))
         text = script.read_text(encoding="utf-8")
         self.assertIn("default_port=7001", text)
         script.write_text(text.replace("=7001", f"={self.port}"), encoding="utf-8")

@@ -90,7 +90,8 @@ class SmallHouse(unittest.TestCase):
         shutil.copy(LEARN, self.root / "learn")
         shutil.copytree(LEARN.parent / "code/tools/learn", self.root / "code/tools/learn")
         shutil.copy(LEARN.parent / "code/chapter_versions.txt", self.root / "code")
-        shutil.copytree(LEARN.parent / "tests/repository/runner", self.root / "tests/repository/runner")
+        shutil.copytree(LEARN.parent / "tests/repository/runner",
+                        self.root / "tests/repository/runner")
         (self.root / "tests/repository/runner/tiers.toml").write_text(AREAS, encoding="utf-8")
         for chapter in ("02-election", "06-cluster", "11-store"):
             (self.root / "chapters" / chapter).mkdir(parents=True)
@@ -286,7 +287,8 @@ class SmallHouse(unittest.TestCase):
 
     def test_setup_builds_nothing_and_leaves_nothing_to_install(self):
         self.tutor()
-        shutil.copy(LEARN.parent / "tests/repository/runner/tiers.toml", self.root / "tests/repository/runner")
+        shutil.copy(LEARN.parent / "tests/repository/runner/tiers.toml",
+                    self.root / "tests/repository/runner")
         # Only the packages that this test installs count.
         self.patch("packages.sh", 'probe_succeeds "$', 'false "$')
         self.script(self.root / "tools/apt-get", 'printf "%s installed\\n" "$@" >>installed')
@@ -827,7 +829,8 @@ class SmallHouse(unittest.TestCase):
 
     def test_coverage_of_a_folder_builds_and_runs_that_folders_tests(self):
         self.coverage_tools("exit 1")
-        for folder in ("code/raft/node", "tests/raft/node", "build/coverage/bin"):
+        for folder in ("code/plain/node", "code/raft/node", "tests/raft/node",
+                       "build/coverage/bin"):
             (self.root / folder).mkdir(parents=True, exist_ok=True)
         (self.root / "tests/raft/node/gate_test.cpp").touch()
         self.script(self.root / "build/coverage/bin/node-tests",
@@ -837,6 +840,8 @@ class SmallHouse(unittest.TestCase):
         self.assertIn("--preset coverage --target node-tests", self.calls())
         self.assertRegex(self.calls(), "counts in /.*/build/coverage/profiles/")
         self.assertEqual(self.learn("coverage", "nodes").returncode, 2)
+        for folder in ("raft/node", "code/raft/node/"):
+            self.assertIn("--sources code/raft/node\n", self.learn("coverage", folder).stdout)
 
     # ---- teaching
 

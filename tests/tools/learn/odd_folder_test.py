@@ -55,15 +55,7 @@ class OddFolder(unittest.TestCase):
         copy_checkout(plain)
         self.assertEqual(compiled(self.root), compiled(plain))
         self.assertEqual(globbed(self.root), globbed(plain))
-        self.assertIn("code/web/drawing/drawing.css", globbed(plain))  # its patterns begin with ".."
-
-    def test_the_headers_are_staged_for_installation(self):
-        script = self.top / "stage.cmake"
-        script.write_text(f"""include([=[{self.root}/code/tools/cmake/stage_headers.cmake]=])
-            raft_stage_headers(net [=[{self.root}/staged]=])""", encoding="utf-8")
-        self.done("cmake", "-P", script)
-        self.assertCountEqual([file.name for file in self.root.glob("staged/net/*")],
-                              [file.name for file in self.root.glob("code/raft/net/*.h")])
+        self.assertIn("code/web/drawing/drawing.css", globbed(plain))  # a pattern with ".."
 
     def test_every_glob_escapes_its_directory(self):
         for pattern in ("CMakeLists.txt", "*.cmake", "*.cmake.in"):

@@ -60,12 +60,14 @@ class Packing(unittest.TestCase):
                           "licenses", "licenses/fmt.txt", "share", "share/raft-book"})
 
     def test_every_scenario_exercise_and_plain_source_is_packed(self):
-        for pattern in ("diagrams/**/*.raft", "tests/sim/bugs/*.raft", "exercises/*/*/exercise.toml",
-                        "exercises/own-raft/levels/*/*", "code/plain/*/*", "code/tools/cli/copy.sh",
-                        "code/tools/cli/plain_files.sh", "code/tools/verify/run", "code/tools/verify/*.awk",
-                        "code/tools/verify/*.h", "code/tools/verify/*.cpp", "chapters/*/chapter.md",
-                        "code/tools/verify/*.sh", "code/tools/learn/output.sh", "code/tools/learn/mine_reports.sh",
-                        "exercises/tutor/crash_handler.cpp", "code/chapter_versions.txt"):
+        for pattern in ("diagrams/**/*.raft", "tests/sim/bugs/*.raft",
+                        "exercises/*/*/exercise.toml", "exercises/own-raft/levels/*/*",
+                        "code/plain/*/*", "code/tools/cli/copy.sh", "code/tools/cli/plain_files.sh",
+                        "code/tools/verify/run", "code/tools/verify/*.awk", "code/tools/verify/*.h",
+                        "code/tools/verify/*.cpp", "chapters/*/chapter.md",
+                        "code/tools/verify/*.sh", "code/tools/learn/output.sh",
+                        "code/tools/learn/mine_reports.sh", "exercises/tutor/crash_handler.cpp",
+                        "code/chapter_versions.txt"):
             expected = {f"share/raft-book/{file.relative_to(ROOT)}" for file in ROOT.glob(pattern)}
             self.assertTrue(expected, pattern)
             self.assertEqual(expected - self.names, set())

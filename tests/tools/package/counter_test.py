@@ -5,8 +5,10 @@ The environment names the tools (CMAKE, CXX) and the installed package (RAFT_PRE
 """
 
 import ctypes
+import json
 import os
 import select
+import shlex
 import shutil
 import socket
 import subprocess
@@ -97,6 +99,16 @@ class Counter(unittest.TestCase):
             process.stdin.close()
             self.assertEqual(process.wait(TIMEOUT), 0)
 
+    def check_include_path(self):
+        """Of the seven wings' names, raft::net takes only raft/."""
+        include = Path(os.environ["RAFT_PREFIX"], "include")
+        for entry in json.loads((self.folder / "build/compile_commands.json").read_bytes()):
+            words = shlex.split(entry["command"].replace(" -isystem ", " -I"))
+            folders = [Path(word[2:]) for word in words if word.startswith("-I")]
+            self.assertEqual([path for path in folders if path.is_relative_to(include.parent)],
+                             [include])
+        self.assertCountEqual(os.listdir(include), ["raft", "raft-book"])
+
     def check_plugin(self):
         plugin = ctypes.CDLL(str(self.folder / "build/libplugin.so"))
         plugin.append_text.restype = ctypes.c_size_t
@@ -108,7 +120,9 @@ class Counter(unittest.TestCase):
         self.assertLess(len(source.splitlines()), 80)
 
     def test_installed_package(self):
-        self.build("-DCMAKE_PREFIX_PATH=" + os.environ["RAFT_PREFIX"])
+        self.build("-DCMAKE_PREFIX_PATH=" + os.environ["RAFT_PREFIX"],
+                   "-DCMAKE_EXPORT_COMPILE_COMMANDS=ON")
+        self.check_include_path()
         self.check_failover()
         self.check_plugin()
 
@@ -143,8 +157,8 @@ class Counter(unittest.TestCase):
         self.check_plugin()
 
     def test_the_other_libraries_configure_without_openssl(self):
-        printed = self.run_tool(os.environ["CMAKE"], "-S", ROOT / "tests/tools/package/outside", "-B",
-                                "build", "-G", "Ninja", f"-DRAFT_SOURCE={ROOT}",
+        printed = self.run_tool(os.environ["CMAKE"], "-S", ROOT / "tests/tools/package/outside",
+                                "-B", "build", "-G", "Ninja", f"-DRAFT_SOURCE={ROOT}",
                                 "-DCMAKE_DISABLE_FIND_PACKAGE_OpenSSL=ON")
         self.assertIn("No raft::net", printed)
 

@@ -111,8 +111,9 @@ class Packages(unittest.TestCase):
         self.assertEqual(len(files), len(set(files)))
 
     def test_every_scenario_and_exercise_is_packaged(self):
-        for pattern in ("diagrams/**/*.raft", "tests/sim/bugs/*.raft", "exercises/*/*/exercise.toml",
-                        "exercises/[0-9]*/**/*.raft", "exercises/own-raft/levels/*/*"):
+        for pattern in ("diagrams/**/*.raft", "tests/sim/bugs/*.raft",
+                        "exercises/*/*/exercise.toml", "exercises/[0-9]*/**/*.raft",
+                        "exercises/own-raft/levels/*/*"):
             expected, found = ({file.relative_to(top) for file in top.glob(pattern)}
                                for top in (ROOT, UNPACKED / "usr/share/raft-book"))
             self.assertEqual(found, expected)

@@ -61,7 +61,8 @@ class HostTest(unittest.TestCase):
 
 class AnotherBoost(HostTest):
     def test_the_program_and_the_replica_both_work(self) -> None:
-        folder = build(ROOT / "tests/tools/package/host", "another-boost", f"-DOTHER_BOOST={OTHER_BOOST}",
+        folder = build(ROOT / "tests/tools/package/host", "another-boost",
+                       f"-DOTHER_BOOST={OTHER_BOOST}",
                        "-DCMAKE_PREFIX_PATH=" + os.environ["RAFT_PREFIX"])
         header = (OTHER_BOOST / "boost/version.hpp").read_text(encoding="utf-8")
         self.assertEqual([self.output_of(folder / "another-boost", self.reserve_address())],

@@ -1,7 +1,8 @@
 """Unpacks the archive that RAFT_ARCHIVE names, and uses it as a student would.
 
 raft is not on PATH, and the archive's path has spaces. This file needs no checkout apart from
-../../exercises/own_raft_pipe/election.py, so tests/tools/portability/archive.sh can run it in a minimal root.
+../../exercises/own_raft_pipe/election.py, so tests/tools/portability/archive.sh can run it in a
+minimal root.
 """
 
 import os

@@ -7,9 +7,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "portability/fake_macos/mach-o/dyld.h"
 #include "tools/portability/fake_macos/fcntl.h"
 #include "tools/portability/fake_macos/libproc.h"
+#include "tools/portability/fake_macos/mach-o/dyld.h"
 
 FakeMacos fake_macos;
 

@@ -36,7 +36,8 @@ def main() -> int:
                         help="shell words that start another raft, with its absolute path")
     options = parser.parse_args()
     scenarios = sorted(file.relative_to(ROOT)
-                       for folder in ("diagrams", "exercises", "tests/sim/bugs", "tests/sim/explorer")
+                       for folder in ("diagrams", "exercises", "tests/sim/bugs",
+                                      "tests/sim/explorer")
                        for file in (ROOT / folder).rglob("*.raft"))
 
     def outcomes(command: list[str]) -> list[tuple[int, str | None]]:

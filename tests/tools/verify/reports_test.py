@@ -206,8 +206,9 @@ class Differences(unittest.TestCase):
         (folder / "a").write_text(book, encoding="utf-8")
         (folder / "b").write_text(reader, encoding="utf-8")
         return subprocess.check_output(
-            ["awk", "-f", ROOT / "code/tools/verify/differences.awk", "side=book", "a", "side=reader",
-             "b"], cwd=folder, env=os.environ | {"LC_ALL": "C"}, encoding="utf-8").splitlines()
+            ["awk", "-f", ROOT / "code/tools/verify/differences.awk", "side=book", "a",
+             "side=reader", "b"],
+            cwd=folder, env=os.environ | {"LC_ALL": "C"}, encoding="utf-8").splitlines()
 
     def test_comments_spacing_order_and_additions_do_not_count(self):
         self.assertEqual(self.differences(

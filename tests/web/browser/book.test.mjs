@@ -185,14 +185,14 @@ inBook('the index has the ideas, and links to the C++ names', 'docs/preface.html
 
 inBook("a public header's line leads to its declarations", 'docs/reference/net.html', {},
   async (page) => {
-    await page.click('#net-replica-h a:not(.download)');
-    await page.waitForURL((url) => url.href.endsWith('/replica.html#net-replica-h'));
+    await page.click('#raft-net-replica-h a:not(.download)');
+    await page.waitForURL((url) => url.href.endsWith('/replica.html#raft-net-replica-h'));
     const names = await page.locator(':target .sig-name').allTextContents();
     assert.deepEqual(names.slice(0, 3), ['Replica', 'Callback', 'start']);
   });
 
 inBook("an internal header's line links to its source", 'docs/reference/net.html',
-  { hash: '#net-dialer-h' }, async (page) => {
+  { hash: '#raft-net-dialer-h' }, async (page) => {
     const link = await page.locator('li:target a').getAttribute('href');
     assert.match(readFileSync(join(book, 'docs/reference', link), 'utf8'), /class Dialer /);
   });

@@ -14,7 +14,9 @@ function fail(status, message) {
   process.exit(status);
 }
 
-if (process.argv.length !== 3) fail(2, 'Usage: node tests/web/playground/published_size.mjs MODULE');
+if (process.argv.length !== 3) {
+  fail(2, 'Usage: node tests/web/playground/published_size.mjs MODULE');
+}
 const file = process.argv[2];
 if (!existsSync(file)) fail(2, `${file} is missing. Build the target playground-published.`);
 

@@ -8,7 +8,7 @@ if(RAFT_SOURCE)
   add_subdirectory(${RAFT_SOURCE} raft)
 else()
   # The manual of 0.8 asked for this version, so the package must satisfy it.
-  find_package(raft 0.1 REQUIRED COMPONENTS core server simulation tools)
+  find_package(raft 0.1 REQUIRED COMPONENTS core server store simulation tools)
 endif()
 
 # Readers copy these programs, so they must not ignore a failure.
@@ -23,6 +23,10 @@ target_link_libraries(one-server PRIVATE raft::server)
 add_test(NAME one-server COMMAND one-server)
 
 if(NOT RAFT_SOURCE) # the stage is installed, too; from its sources it takes minutes to build
+  add_executable(one-store one_store.cpp)
+  target_link_libraries(one-store PRIVATE raft::store)
+  add_test(NAME one-store COMMAND one-store)
+
   add_executable(on-the-stage on_the_stage.cpp)
   target_link_libraries(on-the-stage PRIVATE raft::tools)
   add_test(NAME on-the-stage COMMAND on-the-stage)

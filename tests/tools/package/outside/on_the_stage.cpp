@@ -1,9 +1,9 @@
 // A scenario and a small campaign, out of the installed libraries.
 
-#include <raft/campaign/campaign.h>
-#include <raft/scenario/scenario.h>
-#include <raft/scenario/scenario_run.h>
-#include <raft/simulation/catalogue.h>
+#include <sim/campaign/campaign.h>
+#include <sim/scenario/scenario.h>
+#include <sim/scenario/scenario_run.h>
+#include <sim/simulation/catalogue.h>
 
 #include <iostream>
 
