@@ -250,7 +250,7 @@ def can_keep(app):
 
 def on_finished(app, problem):
     if not problem and can_keep(app):
-        figures.bundle(Path(app.outdir) / "_static/exercises", ROOT / "code/sim/tutor",
+        figures.bundle(Path(app.outdir) / "_static/exercises", ROOT / "code/web/exercise",
                        ("page.js", "page.css"))
 
 

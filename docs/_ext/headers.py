@@ -1,6 +1,6 @@
 """The `headers` directive lists the headers of a folder of code/, each with a link to its source.
 
-    ```{headers} election
+    ```{headers} raft/election
     ```
 
 A C++ name that the reference does not describe leads to its header's line in such a list: from a
@@ -46,7 +46,7 @@ class Headers(SphinxDirective):
         items = nodes.bullet_list()
         declared = self.env.metadata[self.env.docname].setdefault("declared", {})
         for name in names_in(folder):
-            path = f"{folder.name}/{name}"
+            path = f"{self.arguments[0]}/{name}"
             anchor = nodes.make_id(path)
             declared[anchor] = declared_in((folder / name).read_text(encoding="utf-8"))
             link = addnodes.download_reference("", "", nodes.literal(path, path),

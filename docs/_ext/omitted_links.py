@@ -1,5 +1,5 @@
 """Turns links to the pages that an edition omits into plain text. The e-book and the PDF add the
-page's path in the repository."""
+page's path in the repository. The maps of code/ also link to folders and pages outside the book."""
 
 import posixpath
 
@@ -15,7 +15,9 @@ def unlink(app: Sphinx, doctree: nodes.document) -> None:
         if link.get("refdomain") == "doc":  # later versions of MyST have already found the page
             target = f"{link['reftarget']}.md"
         path = posixpath.normpath(target).lstrip("/")
-        if link["reftype"] == "myst" and omitted & {path, posixpath.dirname(path)}:
+        is_outside = (app.env.docname.startswith("code/")
+                      and path.removesuffix(".md") not in app.env.found_docs)
+        if link["reftype"] == "myst" and (is_outside or omitted & {path, posixpath.dirname(path)}):
             note = nodes.inline("", f" ({path})", classes=["directions"])
             link.replace_self(link.children + [note] * bool(app.config.volume))
 

@@ -19,7 +19,7 @@ from sphinx.util.docutils import SphinxDirective
 import clauses
 from reactions import body, parts
 
-CODE = Path(__file__).resolve().parents[2] / "code"
+CODE = Path(__file__).resolve().parents[2] / "code/raft"
 # A member, which may stand in two lines, and the word about it.
 MEMBER = re.compile(r"^  [\w:<>]+\s+(\w+)(?:\s*=\s*[^;]*)?;(?: *///< (.*))?$", re.MULTILINE)
 RESTORED = re.compile(r"node\.(\w+) = restored\.saved")

@@ -1,7 +1,7 @@
 """The `public-header` directive shows a header of the library's public API, which docs/Doxyfile
 must list.
 
-    ```{public-header} net/replica.h
+    ```{public-header} raft/net/replica.h
     ```
 
 Every declaration needs a description. If docs/reference/descriptions.toml has a table for the
@@ -57,7 +57,7 @@ class PublicHeader(SphinxDirective):
         self.env.note_dependency(str(DESCRIPTIONS))
         table = tomllib.loads(DESCRIPTIONS.read_text(encoding="utf-8")).get(path)
         comment, entries = render(self, LIBRARY, path)
-        box = nodes.container("", *parsed(self, f'`#include "raft/{path}"`'),
+        box = nodes.container("", *parsed(self, f'`#include "{path}"`'),
                               *([] if table else comment),
                               *(entry.node for entry in entries), ids=[nodes.make_id(path)])
         try:

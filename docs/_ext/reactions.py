@@ -14,7 +14,7 @@ from pathlib import Path
 from docutils import nodes
 from sphinx.util.docutils import SphinxDirective
 
-ROOT = Path(__file__).resolve().parents[2]
+LIBRARY = Path(__file__).resolve().parents[2] / "code/raft"
 COMPLETE = "AvailableNode"
 NODE = re.compile(r"using (\w+) =\s*(Node|With)<([^>]*)>(?:::type)?;")
 DECLARED = re.compile(r"using (hears|objects_to) =\s*(?:Events|Questions)<(.*?)>;", re.DOTALL)
@@ -51,13 +51,13 @@ def reactions(headers, names):
 
 
 def read():
-    headers = [file.read_text(encoding="utf-8") for file in sorted((ROOT / "code").glob("*/*.h"))]
+    headers = [file.read_text(encoding="utf-8") for file in sorted(LIBRARY.glob("*/*.h"))]
     return reactions(headers, parts(headers, COMPLETE))
 
 
 class Reactions(SphinxDirective):
     def run(self):
-        for file in (ROOT / "code").glob("*/*.h"):
+        for file in LIBRARY.glob("*/*.h"):
             self.env.note_dependency(str(file))
         found = read()
         return [table(heads, [(what, names) for (of, what), names in found.items() if of == verb])

@@ -189,8 +189,7 @@ class BlockText:
             f"`./learn run` {self.file_link(file)} `--without {rule}`</sub>")
 
     def house(self, _: Block) -> str:
-        return paragraphs(self.image(stored_pictures.of_house()),
-                          "<sub>Only the built book shows the numbers and the thicker arcs.</sub>")
+        return self.image(stored_pictures.of_house())
 
     # ---- Code and output
 
@@ -281,7 +280,7 @@ class BlockText:
         folder = ROOT / "code" / block.argument
         if not folder.is_dir():
             raise ValueError(f"there is no folder code/{block.argument}")
-        return bullets(self.link(f"`{folder.name}/{name}`", folder / name)
+        return bullets(self.link(f"`{block.argument}/{name}`", folder / name)
                        for name in headers.names_in(folder))
 
     def public_header(self, block: Block) -> str:

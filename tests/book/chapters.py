@@ -1,6 +1,7 @@
 #!/usr/bin/python3
-"""One slug names a chapter everywhere: chapters/02-election, code/raft/election, tests/raft/election,
-diagrams/02-election. Each chapter also gives the commands that a reader needs to start there."""
+"""One slug names a chapter everywhere: chapters/02-election, code/raft/election,
+tests/raft/election, diagrams/02-election. Each chapter also gives the commands that a reader needs
+to start there."""
 
 import re
 import sys
@@ -10,7 +11,8 @@ from pathlib import Path
 # Chapter 6 adds no part: it runs those of the others, on the stage.
 # Chapter 13 also explains the remaining parts of the node of chapter 10.
 # Chapter 14 explains the fuzzer.
-MODULES = {"cluster": "simulation", "performance": "availability", "testing": "campaign"}
+MODULES = {"cluster": "sim/simulation", "store": "raftd/store", "security": "raftd/security",
+           "performance": "raft/availability", "testing": "sim/campaign"}
 
 SLUG = re.compile(r"(\d\d)-([a-z]+)")
 
@@ -50,7 +52,7 @@ def of_chapter(root, chapter, name):
     for wanted in ("chapter.md", "demo.cpp"):
         if not (root / "chapters" / chapter / wanted).is_file():
             yield f"chapters/{chapter} has no {wanted}"
-    module = MODULES.get(name, name)
+    module = MODULES.get(name, f"raft/{name}")
     for folder in (f"code/{module}", f"tests/{module}", f"diagrams/{chapter}"):
         if not (root / folder).is_dir() or not any((root / folder).iterdir()):
             yield f"chapters/{chapter} has no {folder}"

@@ -51,11 +51,11 @@ class Pages(unittest.TestCase):
     def test_the_public_headers_are_those_in_the_manual(self):
         rows = re.findall(r"(?m)^\| `raft/.*", read_page(ROOT / "docs/library.md"))
         self.assertCountEqual(arguments("public-header"),
-                              re.findall(r"`raft/(\S+\.h)`", "".join(rows)))
+                              re.findall(r"`(raft/\S+\.h)`", "".join(rows)))
 
     def test_a_folder_is_labelled_as_internals_and_not_as_a_chapter(self):
         for folder in arguments("headers"):
-            _, notice, summary, *_ = PAGES[folder].split("\n\n")
+            _, notice, summary, *_ = PAGES[Path(folder).name].split("\n\n")
             self.assertIn("the library's internals", notice, folder)
             self.assertNotRegex(summary, r"^Chapter", folder)
 

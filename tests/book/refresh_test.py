@@ -44,9 +44,9 @@ class Refresh(unittest.TestCase):
         for name in ("docs/_ext", "docs/_refresh", "exercises/tutor", "code/plain/election",
                      "diagrams/01-background", "diagrams/02-election"):
             shutil.copytree(ROOT / name, self.root / name, ignore=shutil.ignore_patterns("*.svg"))
-        for name in ("docs/clauses.toml", "code/web/drawing/drawing.css", "code/chapter_versions.txt",
-                     "code/web/playground/assemble.py", "code/web/playground/challenges.py",
-                     "tests/repository/include_graph.py"):
+        for name in ("docs/clauses.toml", "code/web/drawing/drawing.css",
+                     "code/chapter_versions.txt", "code/web/playground/assemble.py",
+                     "code/web/playground/challenges.py", "tests/repository/include_graph.py"):
             (self.root / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, self.root / name)
         (self.root / "README.md").touch()
@@ -147,16 +147,16 @@ class Refresh(unittest.TestCase):
         self.assertIn("contents.md:1: there is no page docs/gone.md",
                       self.refresh(contents, status=1))
 
-    def test_the_picture_of_the_folders_changes_only_with_their_dependencies(self):
+    def test_the_picture_of_the_wings_changes_only_with_their_dependencies(self):
         self.page.write_text("<!-- house -->\n<!-- end -->\n", encoding="utf-8")
-        for folder in ("core", "node"):
-            (self.root / "code" / folder).mkdir()
-            (self.root / "code" / folder / "a.h").write_text("int a;\n", encoding="utf-8")
-        header = self.root / "code/raft/node/a.h"
+        header = self.root / "code/sim/bugs/a.h"
+        header.parent.mkdir(parents=True)
+        header.write_text("int a;\n", encoding="utf-8")
         self.refresh()
-        self.edit(header, "int a;", '#include "core/a.h"\nint a;')
+        self.edit(header, "int a;", '#include "raft/core/a.h"\nint a;')
         self.assertIn("Wrote diagrams/architecture/folders.svg", self.refresh())
-        self.edit(header, "int a;", '#include "core/b.h"\nint a;')
+        self.assertIn("sim includes raft.", self.page.read_text(encoding="utf-8"))
+        self.edit(header, "int a;", '#include "raft/core/b.h"\nint a;')
         self.refresh("--check")
 
     def test_an_edit_that_is_made_during_the_run_is_not_lost(self):
