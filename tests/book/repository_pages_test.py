@@ -11,6 +11,7 @@ from urllib.parse import unquote, urlsplit
 
 ROOT = Path(__file__).resolve().parents[2]
 CHAPTERS = sorted(ROOT.glob("chapters/*/chapter.md"))
+WINGS = sorted(page.parent for page in ROOT.glob("code/*/README.md"))
 CONTENTS = ROOT / "chapters/README.md"
 CONCLUSION = ROOT / "docs/further.md"
 FOLDERS = (".ci", "chapters", "code", "diagrams", "docs", "examples", "exercises", "tests")
@@ -139,12 +140,23 @@ class RepositoryPages(unittest.TestCase):
             for heading in re.findall(r'"(.*?)"', rest):
                 self.assertIn(heading, re.findall(r"(?m)^#+ (.*)", text), chapter)
 
-    def test_the_map_of_the_tests_names_each_folder_that_code_lacks(self):
-        text = (ROOT / "tests/README.md").read_text(encoding="utf-8")
-        folders = {path.name for path in ROOT.glob("tests/[a-z]*")
-                   if path.is_dir() and not (ROOT / "code" / path.name).is_dir()}
-        self.assertIn("house", folders)
-        self.assertEqual(folders - set(re.findall(r"`(\w+)`", text)), set())
+    def test_the_maps_of_the_tests_name_each_folder_that_code_lacks(self):
+        for folder in ("", *(wing.name for wing in WINGS if wing.name != "plain")):
+            text = (ROOT / "tests" / folder / "README.md").read_text(encoding="utf-8")
+            extra = {path.name for path in (ROOT / "tests" / folder).glob("[a-z]*")
+                     if path.is_dir() and not (ROOT / "code" / folder / path.name).is_dir()}
+            self.assertEqual(extra - set(re.findall(r"`(\w+)/?`", text)), set(), f"tests/{folder}")
+
+    def test_the_paths_in_the_maps_exist(self):
+        self.assertEqual(len(WINGS), 7)
+        maps = [ROOT / "CONTRIBUTING.md", ROOT / "code/README.md",
+                *(ROOT / top / wing.name / "README.md" for top in ("code", "tests")
+                  for wing in WINGS)]
+        missing = [f"{page.relative_to(ROOT)}: {path}" for page in maps
+                   for path in re.findall(r"`(\w+/[a-z_./]*)`", page.read_text(encoding="utf-8"))
+                   if path != "my/" and not path.startswith("build/")
+                   and not any((base / path).exists() for base in (page.parent, ROOT))]
+        self.assertEqual(missing, [])
 
     def test_the_architecture_page_follows_a_real_line_through_real_files(self):
         text = (ROOT / "docs/architecture.md").read_text(encoding="utf-8")
@@ -157,7 +169,7 @@ class RepositoryPages(unittest.TestCase):
     def test_the_library_page_and_its_examples_use_only_the_public_headers(self):
         page = ROOT / "docs/library.md"
         text = page.read_text(encoding="utf-8")
-        header = re.compile(r"\braft/([\w/]+\.h)\b")
+        header = re.compile(r"(?<![\w/])raft/[\w/]+\.h\b")
         public = set(header.findall(re.search(r"(?s)\n## The public API\n.*?\n## ", text)[0]))
         self.assertEqual([name for name in public if not (ROOT / "code" / name).exists()], [])
         linked = [file for file, _ in links(page) if file.suffix == ".cpp"]
