@@ -43,9 +43,10 @@ do_coverage() { # do_coverage [FOLDER...]: with folders, runs and reports only t
 tested_folder() { # tested_folder [WING/]FOLDER: prints its path in code/, if it has C++ tests
   local path
   for path in code/*/*; do
-    [[ /$path == */"${1%/}" ]] && glob_matches "tests/${path#code/}"/*_test.cpp || continue
-    echo "$path"
-    return
+    if [[ /$path == */"${1%/}" ]] && glob_matches "tests/${path#code/}"/*_test.cpp; then
+      echo "$path"
+      return
+    fi
   done
   return 1
 }

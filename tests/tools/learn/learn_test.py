@@ -744,7 +744,7 @@ class SmallHouse(unittest.TestCase):
         self.assertEqual((self.root / "build/logs/run-failing.log").read_bytes(), b"a b.md\n")
 
     def test_test_fetches_what_drives_the_browser(self):
-        (self.root / "tests/web/browser").mkdir()
+        (self.root / "tests/web/browser").mkdir(parents=True)
         (self.root / "tests/web/browser/package-lock.json").touch()
         self.script(self.root / "tools/npm", f'echo "npm $*" >>"{self.root}/calls"')
         self.learn("test", "pages")
