@@ -1,5 +1,6 @@
 """Which lines of a listing stand behind which events of a run, so that a figure can light them
-(code/web/figure/acting.js). The pieces are those that the playground shows: acting.json names them."""
+(code/web/figure/acting.js). The pieces are those that the playground shows: acting.json names
+them."""
 
 import json
 import subprocess

@@ -10,8 +10,8 @@ its end stands
     ```
 
 which says how to run it, and folds the hints and the solution. In a browser it is also a desk at
-which the exercise is done (code/sim/tutor), unless that needs a compiler. `{exercises}` lists all of
-them, `{exercises} main` the main path, and `{exercises} 3` the other exercises of chapter 3.
+which the exercise is done (code/web/exercise), unless that needs a compiler. `{exercises}` lists
+all of them, `{exercises} main` the main path, and `{exercises} 3` the other exercises of chapter 3.
 `{own-raft-levels}` shows the levels of the battery for a reader's own Raft, their hints folded:
 those of Part I, or with a number behind it those that this chapter teaches.
 """

@@ -1,4 +1,7 @@
-"""The search's data and the indexes, in a small book. tests/web/browser/book.test.mjs tests ranking."""
+"""The search's data and the indexes, in a small book.
+
+tests/web/browser/book.test.mjs tests ranking.
+"""
 
 import json
 import re

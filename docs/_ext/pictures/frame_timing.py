@@ -1,4 +1,4 @@
-"""When each event of a step happens in its animation, which code/web/figure/guide_motion.js plays."""
+"""When each event of a step happens in its animation, for code/web/figure/guide_motion.js."""
 
 from collections.abc import Sequence
 from itertools import pairwise

@@ -1,4 +1,5 @@
-"""Looks up timers and lines of code in a run's recorded steps (code/analysis/rendering/steps_json.h)."""
+"""Looks up timers and lines of code in a run's recorded steps
+(code/analysis/rendering/steps_json.h)."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
