@@ -14,12 +14,12 @@ WINGS = ["raft", "analysis", "sim"]  # where the folders below are
 # In the order in which they are asked: a mutant's own folder first, then the others.
 PARTS = ["core", "node", "election", "replication", "safety", "membership"]
 JUDGES = ["invariants", "bugs"]
-BELOW = [*PARTS, "background", "text", "invariants"]  # what a part's tests are linked with
-STAGE = ["clients", "trace", "rendering", "linearizability", "simulation", "scenario",
-         "bugs", "explorer", "campaign"]
-# Files whose own names would meet, were they compiled as one.
-BY_THEMSELVES = {"core", "simulation", "scenario", "invariants", "bugs", "campaign",
-                 "linearizability"}
+# What a part's tests are linked with, and what the judges' tests need besides.
+BELOW = [*PARTS, "background", "clients", "text", "trace", "rendering", "invariants"]
+STAGE = ["storage", "linearizability", "simulation", "plain_host", "scenario", "bugs", "explorer",
+         "campaign"]
+# Each folder is compiled as one file, apart from these, whose own names would clash.
+BY_THEMSELVES = {"window_svg.cpp", "liveness_demand.cpp"}
 
 MEMORY = 4 << 30  # a mutant may append for ever
 
@@ -28,11 +28,12 @@ class Programs:
     def __init__(self, root, build):
         self.root, self.build = root, build
         self.overlay = build / "source"
+        self.generated = root / "build/generated-plain"  # CMake writes it, for plain_host
         self.seconds = {}  # what each takes with all mutants asleep
 
     def flags(self):
         return [*FLAGS, "-O0", "-mpopcnt", "-ferror-limit=0",
-                f"-I{self.overlay}/code", f"-I{self.root}/code",
+                f"-I{self.overlay}/code", f"-I{self.root}/code", f"-I{self.generated}",
                 f"-I{self.root}/tests", f"-I{self.root}/tests/raft/mutation",
                 f'-DRAFT_SOURCE_DIR="{self.root}"']
 
@@ -71,7 +72,7 @@ class Programs:
     def compile_all(self, lines, sources):
         objects, together = [], {}
         for folder, path in sources:
-            if folder in BY_THEMSELVES or path.name == "window_svg.cpp":
+            if path.name in BY_THEMSELVES:
                 where = "changed" if path.is_relative_to(self.overlay) else path.parents[2].name
                 objects.append(f"objects/{where}-{folder}-{path.stem}.o")
                 lines.append(f"build {objects[-1]}: compile {path}")

@@ -239,6 +239,9 @@ def main():
             print(f"{mutant.number:5} {mutant.file}:{mutant.line}: {mutant.words()}")
         return 0 if mutants else 2
     programs = Programs(ROOT, BUILD)
+    if not chosen.own and not programs.generated.is_dir():
+        print(f"{programs.generated} is missing. Run `cmake --preset release`.", file=sys.stderr)
+        return 2
     result = Result(programs.build)
     own = list(dict.fromkeys(folder_of(m.file) for m in mutants))
     order = own if chosen.own else list(dict.fromkeys([*PARTS, *own]))

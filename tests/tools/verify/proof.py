@@ -18,9 +18,10 @@ from dataclasses import replace
 from itertools import islice
 from pathlib import Path
 
-from mutants import CHAPTERS, DELETED_RULE, Case, Files, cases_of, finished
+from mutants import CHAPTERS, DELETED_RULE, ROOT, Case, Files, cases_of, finished
 
 HERE = Path(__file__).resolve().parent
+SCRIPT = ROOT / "code/tools/verify/run"
 OPTIONS = ["-std=c++20", "-D_GLIBCXX_ASSERTIONS", "-fno-exceptions"]  # as in the script `run`
 STANDARD_HEADERS = ("algorithm array charconv chrono deque iostream map memory optional random set "
                     "string variant vector").split()
@@ -94,7 +95,7 @@ class Judge:
             key = repr((tests, sorted(sources_of(f"{program}.cpp", case.files).items())))
             cached = self.directory / hashlib.sha256(key.encode()).hexdigest()
             variables[f"CACHED_{program}"] = str(cached)
-        done = subprocess.run([HERE / "run", str(case.chapter), folder], capture_output=True,
+        done = subprocess.run([SCRIPT, str(case.chapter), folder], capture_output=True,
                               env=os.environ | variables, encoding="utf-8", errors="replace")
         if done.returncode == 0:
             return ""
