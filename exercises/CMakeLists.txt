@@ -2,6 +2,7 @@
 # my/), with the starter, and with the book's solution: three targets. The reader's is not built
 # unless it is asked for, so whatever a reader writes, the rest of the house stands. The two others
 # are built with all tests where they are proved (tests/exercises).
+set(FOLDER_AREA exercises) # of the programs that only tests run
 include(CheckLinkerFlag)
 
 # What a reader saves must compile in a second or two. So what every exercise includes is compiled
@@ -178,16 +179,16 @@ foreach(test ${tests})
   else()
     continue()
   endif()
-  sample_area(sample ${target})
-  set_property(TARGET ${target}-starter PROPERTY AREAS exercises ${sample})
-  set_property(TARGET ${target}-solution PROPERTY AREAS solutions ${sample})
+  exercise_areas(${target} solution_area starter_area)
+  set_property(TARGET ${target}-starter PROPERTY AREAS ${starter_area})
+  set_property(TARGET ${target}-solution PROPERTY AREAS ${solution_area})
   if(RAFT_PROVES_EXERCISES_IN_CPP)
     set_target_properties(${target}-starter ${target}-solution PROPERTIES EXCLUDE_FROM_ALL OFF)
     # Of the readers' programs with sanitizers nothing else is ever built.
     if(target STREQUAL exercise-2-2)
       sanitized_exercise_target(${target}-solution-sanitized ${folder} ${folder}/solution)
       set_target_properties(${target}-solution-sanitized PROPERTIES EXCLUDE_FROM_ALL OFF
-        AREAS exercises)
+        AREAS long)
     endif()
   endif()
 endforeach()
@@ -207,7 +208,7 @@ if(RAFT_PROVES_EXERCISES_IN_CPP AND TARGET GTest::gmock)
     exercise_target(answer-${name} ${folder} ${with})
     generate_answer(answer-${name} ${name} ${folder} ${with} ${samples})
     target_compile_options(answer-${name} PRIVATE -w)
-    set_target_properties(answer-${name} PROPERTIES EXCLUDE_FROM_ALL OFF AREAS exercises)
+    set_target_properties(answer-${name} PROPERTIES EXCLUDE_FROM_ALL OFF AREAS long)
   endforeach()
 endif()
 
@@ -258,10 +259,10 @@ file(CONFIGURE OUTPUT elections/own_raft.h CONTENT [[
 using OwnRaft = raft::ElectionOnly;
 ]])
 own_raft_target(own-raft-elections ${CMAKE_CURRENT_BINARY_DIR}/elections)
-set_target_properties(own-raft-elections PROPERTIES AREAS grading)
+set_target_properties(own-raft-elections PROPERTIES AREAS long)
 if(RAFT_PROVES_EXERCISES_IN_CPP)
   set_target_properties(own-raft-starter own-raft-book PROPERTIES EXCLUDE_FROM_ALL OFF
-    AREAS exercises)
+    AREAS long)
 endif()
 
 # Answers that crash, for tests/exercises/crashes_test.py.
@@ -275,6 +276,6 @@ if(RAFT_PROVES_EXERCISES_IN_CPP AND TARGET GTest::gmock)
     target_compile_options(${target} PRIVATE -w)
     # As for a reader: a cached object could have the source paths of another checkout.
     set_target_properties(${target} PROPERTIES EXCLUDE_FROM_ALL OFF CXX_COMPILER_LAUNCHER ""
-      AREAS exercises)
+      AREAS long)
   endforeach()
 endif()

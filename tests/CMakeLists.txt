@@ -56,5 +56,7 @@ endif()
 # The seven wings of code/, and then the tests that cross them (README.md).
 foreach(folder plain raft analysis raftd sim web tools exercises book stored_data bench fuzz
     repository)
+  string(REPLACE _ - FOLDER_AREA ${folder})
   add_subdirectory(${folder})
 endforeach()
+unset(FOLDER_AREA)

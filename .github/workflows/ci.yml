@@ -6,9 +6,9 @@ on:
   pull_request:
   workflow_call: # weekly.yml
     inputs:
-      groups:
-        description: The groups of test areas to run, as a JSON list, instead of the change's own
-        type: string
+      all:
+        description: Run every share of the long tests, instead of those that the change needs
+        type: boolean
         required: true
 
 permissions:
@@ -28,7 +28,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     outputs:
-      groups: ${{ steps.change.outputs.groups }}
+      shares: ${{ steps.change.outputs.shares }}
       week: ${{ steps.commit.outputs.week }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -38,8 +38,9 @@ jobs:
       - id: commit
         run: git log -1 --format=week=%cd --date=format:%G-%V >>"$GITHUB_OUTPUT"
       - id: change
-        run: .ci/groups
+        run: .ci/shares
         env:
+          RAFT_CI_ALL: ${{ inputs.all }}
           RAFT_CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
 
   test:
@@ -49,9 +50,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: ${{ fromJSON(inputs.groups || needs.select.outputs.groups) }}
+        share: ${{ fromJSON(needs.select.outputs.shares) }}
     container:
-      image: debian:bookworm # the oldest supported compiler; the area gcc14 checks the newer one
+      image: debian:bookworm # the oldest supported compiler; `portability` checks a newer one
       env:
         LANG: C.UTF-8
         CCACHE_DIR: /cache/ccache
@@ -85,9 +86,9 @@ jobs:
           path: /cache
           key: cache-${{ needs.select.outputs.week }}
           restore-keys: cache-
-      - run: .ci/run "$GROUP"
+      - run: .ci/run "$SHARE"
         env:
-          GROUP: ${{ matrix.group }}
+          SHARE: ${{ matrix.share }}
       # A repository may have 10 GB of caches, and each lasts for a week after its last use. So only
       # the default branch saves one, once a week, and about three exist at a time.
       - if: >-
@@ -100,5 +101,5 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
-          name: logs${{ matrix.group }}
+          name: logs-${{ matrix.share }}
           path: build/logs

@@ -1,4 +1,4 @@
-# Runs what a push leaves out: every group of test areas, and every system.
+# Runs what a push leaves out: every share of the long tests, and every system.
 name: Weekly
 
 on:
@@ -13,9 +13,8 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/ci.yml
-    with: # all of tests/repository/runner/tiers.toml
-      groups: >-
-        [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23]
+    with:
+      all: true
 
   no-root: # ./learn as an ordinary user, with only micromamba
     runs-on: ubuntu-24.04

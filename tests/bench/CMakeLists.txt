@@ -1,6 +1,6 @@
 # `bench` is the benchmarks: they measure time, and no test depends on them. Build it with
 # `cmake --build --preset release --target bench`, run it with `build/bin/bench`.
-directory_areas(instructions)
+directory_areas(bench)
 find_package(benchmark QUIET)
 if(benchmark_FOUND)
   raft_glob(BENCH_SOURCES CONFIGURE_DEPENDS *_bench.cpp)
@@ -26,11 +26,10 @@ add_executable(store-counts store_counts.cpp store_workloads.cpp)
 target_include_directories(store-counts PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(store-counts PRIVATE raft-store)
 optimise(-O1 store-counts)
-set_target_properties(counts store-counts PROPERTIES AREAS instructions)
 
 set(CHECK_COUNTS ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/check_counts.py $<TARGET_FILE:counts>)
 add_test(NAME bench.messages_and_allocations COMMAND ${CHECK_COUNTS})
-set_tests_properties(bench.messages_and_allocations PROPERTIES LABELS counts TIMEOUT 60)
+set_tests_properties(bench.messages_and_allocations PROPERTIES TIMEOUT 60)
 
 # The ceilings for instructions are those of one compiler on one processor.
 find_program(VALGRIND valgrind)
@@ -43,7 +42,7 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   endif()
   string(REGEX MATCH "^[0-9]+" major ${CMAKE_CXX_COMPILER_VERSION})
   add_test_unless("${reason}" bench.instructions ${CHECK_COUNTS} --instructions --gcc ${major})
-  set_tests_properties(bench.instructions PROPERTIES LABELS counts TIMEOUT 600)
+  set_tests_properties(bench.instructions PROPERTIES TIMEOUT 600)
 
   # Ratios of instruction counts need no ceilings, so this runs on any processor.
   set(reason "")
@@ -52,5 +51,5 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   endif()
   add_test_unless("${reason}" bench.store_growth
     ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/check_growth.py $<TARGET_FILE:store-counts>)
-  set_tests_properties(bench.store_growth PROPERTIES LABELS counts TIMEOUT 600)
+  set_tests_properties(bench.store_growth PROPERTIES TIMEOUT 600)
 endif()

@@ -31,3 +31,6 @@ endif()
 get_property(FUZZERS DIRECTORY PROPERTY BUILDSYSTEM_TARGETS)
 add_custom_target(fuzzers)
 add_dependencies(fuzzers ${FUZZERS})
+
+add_test(NAME fuzz.five_seconds COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run.sh 5)
+set_tests_properties(fuzz.five_seconds PROPERTIES RUN_SERIAL ON) # it builds, and uses two cores

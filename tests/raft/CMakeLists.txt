@@ -1,28 +1,28 @@
-raft_tests(core raft-core)
-raft_tests(background raft-core AREAS unit protocol-asan)
-raft_tests(node raft-core AREAS unit protocol-asan)
+raft_tests(core raft-core AREAS default)
+raft_tests(background raft-core)
+raft_tests(node raft-core)
 foreach(folder election replication safety membership compaction clients availability)
-  raft_tests(${folder} raft-core AREAS default unit protocol-asan)
+  raft_tests(${folder} raft-core AREAS default)
 endforeach()
 # These tests check the parts with the simulator's invariants.
 foreach(folder node election replication safety membership clients availability)
   target_link_libraries(${folder}-tests PRIVATE raft-simulation)
 endforeach()
-raft_tests(storage raft-server AREAS default sanitizers)
-raft_tests(wire raft-server AREAS default sanitizers)
-raft_tests(server raft-server AREAS default sanitizers)
+raft_tests(storage raft-server AREAS default)
+raft_tests(wire raft-server AREAS default)
+raft_tests(server raft-server AREAS default)
 
 if(TARGET raft-net)
   raft_tests(net raft-net AREAS default tsan)
   target_link_libraries(net-tests PRIVATE OpenSSL::Crypto)
   add_executable(key-list net/key_list.cpp)
   target_link_libraries(key-list PRIVATE raft-net)
-  set_target_properties(key-list PROPERTIES AREAS "member;stored-data")
+  set_target_properties(key-list PROPERTIES AREAS long)
   optimise(-Og key-list)
-  add_area_test(NAME net.recovery_of_processes AREAS member COMMAND ${PYTHON} -B
+  add_area_test(NAME net.recovery_of_processes AREAS long COMMAND ${PYTHON} -B
     ${CMAKE_CURRENT_SOURCE_DIR}/net/recovery_test.py $<TARGET_FILE:key-list>)
   if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
-    add_area_test(NAME net.io_faults AREAS member COMMAND ${PYTHON} -B
+    add_area_test(NAME net.io_faults AREAS long COMMAND ${PYTHON} -B
       ${CMAKE_CURRENT_SOURCE_DIR}/net/io_faults_test.py $<TARGET_FILE:key-list>)
   endif()
 endif()

@@ -6,7 +6,6 @@ import re
 import shlex
 import subprocess
 import tempfile
-import tomllib
 import unittest
 from pathlib import Path
 
@@ -45,21 +44,19 @@ class Workflows(unittest.TestCase):
             called.add(arguments[0] if program == "./learn" else program)
         self.assertLessEqual({".ci/run", ".ci/release", "site", "package"}, called)
 
-    def test_the_weekly_run_and_a_release_cover_every_group_of_test_areas(self):
-        areas = tomllib.loads(
-            (ROOT / "tests/repository/runner/tiers.toml").read_text(encoding="utf-8"))
-        groups = {area["rotation"] for area in areas.values() if "rotation" in area}
-        self.assertCountEqual(yaml.safe_load(JOBS["weekly.yml (test)"]["with"]["groups"]), groups)
-        self.assertIn("inputs.groups", JOBS["ci.yml (test)"]["strategy"]["matrix"]["group"])
+    def test_the_weekly_run_and_a_release_cover_every_share_of_the_long_tests(self):
+        self.assertEqual(JOBS["weekly.yml (test)"]["with"], {"all": True})
+        self.assertEqual(JOBS["ci.yml (select)"]["steps"][-1]["env"]["RAFT_CI_ALL"],
+                         "${{ inputs.all }}")
         self.assertIn("test", JOBS["release.yml (publish)"]["needs"])
         self.assertEqual(JOBS["release.yml (test)"]["uses"], "./.github/workflows/weekly.yml")
         triggers = WORKFLOWS["weekly.yml"][True]  # YAML reads the key "on" as true
         self.assertCountEqual(triggers, ["schedule", "workflow_dispatch", "workflow_call"])
 
-    def test_a_push_runs_the_groups_that_it_needs_which_its_pull_request_does_not_repeat(self):
+    def test_a_push_runs_the_shares_that_it_needs_which_its_pull_request_does_not_repeat(self):
         select, test = WORKFLOWS["ci.yml"]["jobs"].values()
-        self.assertEqual(select["steps"][-1]["run"], ".ci/groups")
-        self.assertIn("needs.select.outputs.groups", test["strategy"]["matrix"]["group"])
+        self.assertEqual(select["steps"][-1]["run"], ".ci/shares")
+        self.assertIn("needs.select.outputs.shares", test["strategy"]["matrix"]["share"])
         self.assertIn("head.repo.full_name != github.repository", select["if"])
 
     def test_the_containers_let_the_checkpoints_run_in_memory(self):

@@ -1,23 +1,24 @@
-raft_tests(simulation raft-simulation AREAS unit protocol-asan)
+raft_tests(simulation raft-simulation)
 # Chapter 1's examples are too few for a program of their own.
 target_sources(simulation-tests PRIVATE background/naive_replication_test.cpp
   background/oral_messages_test.cpp)
-raft_tests(scenario raft-simulation AREAS unit sanitizers)
+raft_tests(scenario raft-simulation)
 if(RAFT_WHOLE_TEST_PROGRAMS)
   target_compile_definitions(scenario-tests PRIVATE RAFT_WHOLE_TEST_PROGRAMS)
 endif()
-raft_tests(bugs raft-bugs AREAS unit)
+raft_tests(bugs raft-bugs)
 target_link_libraries(bugs-tests PRIVATE raft-tools)
-raft_tests(explorer raft-tools AREAS unit)
+raft_tests(explorer raft-tools)
 target_link_libraries(explorer-tests PRIVATE raft-bugs)
-raft_tests(campaign raft-tools AREAS unit)
+raft_tests(campaign raft-tools)
 label_cases(campaign-tests threads tsan)
-raft_tests(tutor raft-tutor AREAS unit)
+raft_tests(tutor raft-tutor)
 
 add_library(simulated-members INTERFACE)
 target_link_libraries(simulated-members INTERFACE raft-member-simulation raft-member)
-raft_tests(member_sim simulated-members AREAS unit)
+raft_tests(member_sim simulated-members)
 target_link_libraries(member_sim-tests PRIVATE raft-histories raft-linearizability) # reads a trace
+tests_use(raft-program)
 
 add_subdirectory(golden)
 add_subdirectory(plain_host)

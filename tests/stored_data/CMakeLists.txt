@@ -1,9 +1,6 @@
 # Data that earlier releases stored must open whole (README.md). Nothing here is built by default.
-directory_areas(stored-data)
 
-add_custom_target(stored-data-programs)
-set_target_properties(stored-data-programs PROPERTIES AREAS stored-data)
-add_dependencies(stored-data-programs raft-program)
+tests_use(raft-program raftd)
 
 include(CheckLinkerFlag)
 check_linker_flag(CXX -fuse-ld=gold RAFT_LINKS_WITH_GOLD) # faster than the default linker
@@ -17,9 +14,6 @@ function(stored_data_program target area source)
   target_compile_options(${target} PRIVATE -O0 -w)
   set_target_properties(${target} PROPERTIES
     RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR} UNITY_BUILD OFF AREAS ${area})
-  if(area STREQUAL "stored-data")
-    add_dependencies(stored-data-programs ${target})
-  endif()
 endfunction()
 
 # ---- directories, backups, traces, links and progress
@@ -27,9 +21,6 @@ endfunction()
 add_raftd_test(stored-data.formats formats.py)
 # Its ports are fixed, and another test could occupy one before this test reserves it.
 set_tests_properties(stored-data.formats PROPERTIES RUN_SERIAL ON TIMEOUT 600)
-if(TARGET raftd)
-  add_dependencies(stored-data-programs raftd)
-endif()
 
 foreach(name traces tutor)
   add_test(NAME stored-data.${name}
@@ -41,10 +32,10 @@ endforeach()
 add_node_test("" stored-data.pages ${CMAKE_CURRENT_SOURCE_DIR}/pages.test.mjs)
 
 if(TARGET raft-net)
-  stored_data_program(counting-replica stored-data replica.cpp)
+  stored_data_program(counting-replica quick replica.cpp)
   target_link_libraries(counting-replica PRIVATE raft::net)
 
-  add_dependencies(stored-data-programs key-list)
+  tests_use(key-list)
   add_test(NAME stored-data.replica COMMAND ${PYTHON} -B
     ${CMAKE_CURRENT_SOURCE_DIR}/replica_directory_test.py $<TARGET_FILE:counting-replica>
     $<TARGET_FILE:key-list>)
@@ -56,7 +47,7 @@ function(plain_files_test class)
   list(TRANSFORM ARGN PREPEND plain-server- OUTPUT_VARIABLE servers)
   list(GET servers 0 first)
   if(TARGET ${first})
-    add_dependencies(stored-data-programs ${servers})
+    tests_use(${servers})
     add_test(NAME stored-data.plain-${class}
       COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/plain_test.py ${class})
     set_tests_properties(stored-data.plain-${class} PROPERTIES
@@ -76,7 +67,7 @@ endfunction()
 # All of them take too long for every commit. The solutions in C++ of 8da6f341 are the same files as
 # those of 80886f32 and 7d229af9.
 set(releases 7a99c81 94f2edb6 aea6053c 80886f32 7d229af9 4a6eadc0)
-set(areas stored-data stored-data saved-solutions saved-solutions saved-solutions saved-solutions)
+set(areas quick quick long long long long)
 foreach(release area IN ZIP_LISTS releases areas)
   unpack_my(${release})
   set(my ${CMAKE_CURRENT_BINARY_DIR}/${release}/my)
@@ -99,15 +90,14 @@ foreach(release area IN ZIP_LISTS releases areas)
   endforeach()
 endforeach()
 
-set_property(TARGET raft-check-4-19 raft-check-8-11 raft-check-10-10
-  APPEND PROPERTY AREAS saved-solutions)
+tests_use(raft-check-4-19 raft-check-8-11 raft-check-10-10 AREAS long)
 add_area_test(NAME stored-data.reproductions
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/reproductions_test.py -v AREAS saved-solutions)
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/reproductions_test.py -v AREAS long)
 
 unpack_my(8da6f341)
 foreach(release 7a99c81 8da6f341)
   set(target saved-own-raft-${release})
-  stored_data_program(${target} stored-data
+  stored_data_program(${target} quick
     ${PROJECT_SOURCE_DIR}/exercises/own-raft/battery/main.cpp)
   target_include_directories(${target} BEFORE PRIVATE
     ${CMAKE_CURRENT_BINARY_DIR}/${release}/my/own-raft)
@@ -136,10 +126,10 @@ if(TARGET raftd)
     COMMENT "Building release ${release}"
     VERBATIM)
   add_custom_target(upgrade-programs DEPENDS ${old}/bin/raftd)
-  set_target_properties(upgrade-programs PROPERTIES AREAS upgrade)
+  set_target_properties(upgrade-programs PROPERTIES AREAS long)
   add_dependencies(upgrade-programs raftd raft-program counting-replica)
-  add_raftd_test(upgrade.raftd upgrade/raftd_test.py ${old}/bin/raftd AREAS upgrade)
+  add_raftd_test(upgrade.raftd upgrade/raftd_test.py ${old}/bin/raftd AREAS long)
   add_area_test(NAME upgrade.replica COMMAND ${PYTHON} -B
     ${CMAKE_CURRENT_SOURCE_DIR}/upgrade/replica_test.py $<TARGET_FILE:counting-replica>
-    ${old}/bin/replica AREAS upgrade)
+    ${old}/bin/replica AREAS long)
 endif()

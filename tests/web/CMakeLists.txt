@@ -1,4 +1,6 @@
-raft_tests(playground raft-playground AREAS unit)
+raft_tests(playground raft-playground)
+tests_use(raft-program raftd playground AREAS quick browser)
+tests_use(book AREAS browser)
 
 add_subdirectory(drawing)
 add_subdirectory(figure)

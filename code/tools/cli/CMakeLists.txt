@@ -35,7 +35,7 @@ small_program(raft-demo SOURCES small_programs/demo_main.cpp ${NO_LIBRARY} ${NO_
   LINKS ${DEMO_PIECES})
 small_program(raft-all-demos SOURCES small_programs/demo_main.cpp ${NO_LIBRARY}
   LINKS ${DEMO_PIECES} raft-later-demos)
-set_target_properties(raft-all-demos PROPERTIES AREAS cli)
+set_target_properties(raft-all-demos PROPERTIES AREAS tools)
 small_program(raft-run SOURCES small_programs/run_main.cpp ${NO_LIBRARY} ${NO_LATER_DEMOS}
   LINKS ${DEMO_PIECES} raft-scenario raft-run-console raft-run-command)
 small_program(raft-check-scenario SOURCES ${NO_LIBRARY}
@@ -76,5 +76,5 @@ target_link_libraries(raft-member-sim PRIVATE raft-member-simulation raft-member
 target_compile_definitions(raft-member-sim PRIVATE RAFT_VERSION="${PROJECT_VERSION}"
   ${DATA_DEFINITION})
 optimise(-O1 raft-member-sim)
-set_target_properties(raft-member-sim PROPERTIES AREAS "member;package")
+set_target_properties(raft-member-sim PROPERTIES AREAS "sim;long")
 install(TARGETS raft-member-sim RUNTIME COMPONENT program OPTIONAL)

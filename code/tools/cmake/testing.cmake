@@ -18,9 +18,11 @@ endif()
 add_custom_target(long-tests) # the test programs that tests/repository/runner takes out of `all`
 
 # The default area also proves one exercise in building and one in debugging.
-function(sample_area result name) # sets RESULT to "default" or ""
-  set(${result} "" PARENT_SCOPE)
+function(exercise_areas name solution starter) # sets the areas of its solution and its starter
+  set(${solution} quick PARENT_SCOPE)
+  set(${starter} long PARENT_SCOPE)
   if(name MATCHES "^(exercise-)?(1-1|2-10)$")
-    set(${result} default PARENT_SCOPE)
+    set(${solution} default PARENT_SCOPE)
+    set(${starter} default PARENT_SCOPE)
   endif()
 endfunction()

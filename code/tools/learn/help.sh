@@ -33,9 +33,9 @@ show_command_help() { # show_command_help COMMAND: adds the program's own help, 
     [[ $command != "$1" ]] || say "$line"
   done <$command_list
   if [[ $1 == test ]] && has_python; then
-    say "" "Test areas (from tests/repository/runner/tiers.toml):" "$(test_runner areas)"
+    say "" "$(test_runner areas)"
   elif [[ $1 == test ]]; then
-    say "" "The areas are listed in tests/repository/runner/tiers.toml."
+    say "" "The areas are listed in tests/repository/runner/areas.toml."
   elif [[ $1 == grade && -f exercises/grader/grade.py ]] && has_python; then
     say "" "$("$PYTHON" -B exercises/grader/grade.py --help)"
   elif [[ $1 != demo ]] && declare -F "do_$1" >/dev/null; then

@@ -1,19 +1,21 @@
 # shellcheck shell=bash
 # ./learn test: runs the steps that tests/repository/runner/ plans.
 
-test_runner() { RAFT_LOGS=$(user_path "$LOG_DIR") "$PYTHON" -B tests/repository/runner/run_tests.py "$@"; }
+test_runner() {
+  RAFT_LOGS=$(user_path "$LOG_DIR") "$PYTHON" -B tests/repository/runner/run_tests.py "$@"
+}
 
 test_changed() { # test_changed [COMMIT]
   local report areas
   report=$(test_runner changed "$@")
   say "$report"
-  [[ $report == *$'\n'Areas:* ]] || return 0
-  read -ra areas <<<"${report##*$'\n'Areas:}"
-  RAFT_CHANGED_PAGES=$(test_runner changed-pages "$@") do_test "${areas[@]}"
+  [[ $report == *$'\n'Running:* ]] || return 0
+  read -ra areas <<<"${report##*$'\n'Running:}"
+  do_test "${areas[@]}"
 }
 
 do_test() { # do_test [--all | AREA... | changed [COMMIT]]: a failed area does not stop the others
-  local need_list needs steps=() step name area preset kind title broken_area='' missing
+  local need_list needs steps=() step name area preset kind required title broken_area='' missing
   require_python
   if [[ ${1:-} == changed ]]; then
     test_changed "${@:2}"
@@ -22,18 +24,14 @@ do_test() { # do_test [--all | AREA... | changed [COMMIT]]: a failed area does n
   need_list=$(test_runner needs "$@")
   read -ra needs <<<"$need_list"
   set_up_for_tests "${needs[@]}"
-  local unmet_needs=() need tested=${RAFT_TESTED_AREAS:-}
-  for need in "${needs[@]}"; do [[ -z $(missing_for_need "$need") ]] || unmet_needs+=("$need"); done
   read_lines steps < <(test_runner plan "$@")
   for step in "${steps[@]}"; do
-    read -r name area preset kind title <<<"$step"
-    missing=$(missing_for_area "$area" "${unmet_needs[@]}")
+    IFS=: read -r name area preset kind required title <<<"$step"
+    missing=$(for need in $required; do missing_for_need "$need"; done)
     if [[ -n $missing ]]; then
-      test_runner skip "$name" "not installed: ${missing//$'\n'/, }"
+      test_runner skip "$name" "not installed: ${missing//$'\n'/, }" "$@"
     elif [[ $area != "$broken_area" ]]; then
-      RAFT_TESTED_AREAS=$tested run_test_step "$name" "$preset" "$kind" "$title" ||
-        broken_area=$area
-      [[ $name != test-* ]] || tested+=" $area"
+      run_test_step "$name" "$preset" "$kind" "$title" "$@" || broken_area=$area
     fi
   done
   local report color=$GREEN status=0
@@ -42,24 +40,17 @@ do_test() { # do_test [--all | AREA... | changed [COMMIT]]: a failed area does n
   return $status
 }
 
-missing_for_area() { # missing_for_area AREA UNMET_NEED...: prints a package on each line
-  (($# > 1)) || return 0
-  local area_needs need
-  area_needs=$(test_runner needs "$1")
-  for need in "${@:2}"; do [[ " $area_needs " != *" $need "* ]] || missing_for_need "$need"; done
-}
-
-run_test_step() { # run_test_step NAME PRESET KIND TITLE: fails if the area cannot continue
+run_test_step() { # run_test_step NAME PRESET KIND TITLE AREA...: fails if the area cannot continue
   local directory=build/${2#release} status=0
   lock_checkout
   if ! try_configure "$2" "${directory%/}"; then
     status=1
   elif [[ $3 == test ]]; then
     unlock_checkout # tests may build too
-    phase "$4" "$1" test_runner run "$1" || true
+    phase "$4" "$1" test_runner run "$1" "${@:5}" || true
     return 0
   else
-    phase "$4" "$1" test_runner run "$1" || [[ $3 != build ]] || status=1
+    phase "$4" "$1" test_runner run "$1" "${@:5}" || [[ $3 != build ]] || status=1
   fi
   unlock_checkout
   return $status

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Provides the `needs` of the areas in tests/repository/runner/tiers.toml.
+# Provides the `needs` of the areas in tests/repository/runner/areas.toml.
 
 packages_for_need() { # packages_for_need NEED: prints entries as in packages.sh
   local entries=()
@@ -23,7 +23,7 @@ packages_for_need() { # packages_for_need NEED: prints entries as in packages.sh
     package) entries=("${PACKAGING_PACKAGES[@]}") ;;
     publish) entries=("${PLAYGROUND_PACKAGES[@]}" "${SITE_PACKAGES[@]}") ;;
     etcd | linters | patroni | kubernetes | prometheus) return 0 ;;
-    *) fail "tests/repository/runner/tiers.toml: add the need '$1' to code/tools/learn/test_packages.sh." ;;
+    *) fail "Add the need '$1' of areas.toml to code/tools/learn/test_packages.sh." ;;
   esac
   printf '%s\n' "${entries[@]}"
 }
@@ -34,7 +34,7 @@ packages_for_tests() { # packages_for_tests NEED...
   for need; do packages_for_need "$need"; done
 }
 
-# Needs that only Debian may be able to meet. Without one, its areas are skipped as a whole.
+# Needs that only Debian may be able to meet. Without one, its tests are skipped.
 is_debian_need() {
   [[ " clang epubcheck go java libraft linters load package publish zsh " == *" $1 "* ]]
 }

@@ -166,7 +166,7 @@ test('with a published address, shared links and previews use it', { skip }, asy
   await shareFigure(copy, address, screens.laptop);
 });
 
-test('the site has the module whose size the area "published" checks', { skip }, () => {
+test('the site has the module whose size site.module_size checks', { skip }, () => {
   const published = read(build, 'site-playground/split/raft-module.js');
   assert.ok(read(site, '_static/playground/raft-module.js') === published);
 });

@@ -99,5 +99,5 @@ class InAClass(unittest.TestCase):
 
 if __name__ == "__main__":
     if not shutil.which("go"):
-        sys.exit("This test needs Go. Run ./learn setup go.")
+        sys.exit("This test needs Go. Run ./learn setup exercises long.")
     unittest.main()

@@ -236,7 +236,7 @@ class InTheTutor(unittest.TestCase):
 class InAClass(unittest.TestCase):
     def test_one_run_grades_all_five_languages(self):
         if missing := [tool for tool in ("go", "node") if not shutil.which(tool)]:
-            self.fail(f"This test needs {' and '.join(missing)}. Run ./learn setup java.")
+            self.fail(f"This test needs {' and '.join(missing)}. Run ./learn setup exercises long.")
         room = Classroom(self.addCleanup)
         room.add("cpp", {OWN_RAFT: (ROOT / "tests/exercises/election_only.h").read_bytes()
                          + b"using OwnRaft = raft::ElectionOnly;\n"})

@@ -1,6 +1,7 @@
 # The mutants of the reference solution, all in one program. Finding them takes clang's syntax tree.
 find_program(CLANG_19 clang++-19)
 if(NOT CLANG_19)
+  add_test_unless("clang++-19 is not installed" own-raft.mutants AREAS long)
   return()
 endif()
 
@@ -12,7 +13,7 @@ add_custom_command(OUTPUT ${generated}/one_class.h ${generated}/mutants.json
     ../../raft/mutation/schemata.py
   VERBATIM)
 add_executable(own-raft-mutants main.cpp mutated_server.cpp ${generated}/one_class.h)
-set_target_properties(own-raft-mutants PROPERTIES AREAS own-raft
+set_target_properties(own-raft-mutants PROPERTIES AREAS long
   RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
 compile_alone(main.cpp mutated_server.cpp)
 # The linter runs before the header is generated, and finds the original instead.
@@ -26,4 +27,4 @@ optimise(-O1 own-raft-mutants)
 add_area_test(NAME own-raft.mutants
   COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/grade_mutants.py
     --program $<TARGET_FILE:own-raft-mutants> --sample 50 --verify 5 --jobs 1
-    --seed 19 AREAS own-raft) # a sample without the late levels' survivors, which take seconds each
+    --seed 19 AREAS long) # a sample without the late levels' survivors, which take seconds each

@@ -1,6 +1,6 @@
 # The own-Raft grader must accept every correct Raft. own-raft-variations, without options, runs
 # the whole campaign; the tests run a sample of it.
-directory_areas(own-raft)
+directory_areas(long)
 raft_glob(server CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/exercises/switchable/*.cpp)
 add_library(switchable-raft STATIC EXCLUDE_FROM_ALL ${server})
 target_include_directories(switchable-raft PUBLIC ${PROJECT_SOURCE_DIR}/tests/exercises)
@@ -16,7 +16,6 @@ target_link_libraries(own-raft-variations PRIVATE variation-table fmt::fmt)
 add_executable(variation-piped piped.cpp)
 target_link_libraries(variation-piped PRIVATE variation-table nlohmann_json::nlohmann_json)
 optimise(-O1 switchable-raft variation-table own-raft-variations variation-piped)
-set_target_properties(own-raft-variations variation-piped PROPERTIES AREAS own-raft)
 
 add_test(NAME variations.have-effects COMMAND own-raft-variations --list)
 # Six streams contain every variation.

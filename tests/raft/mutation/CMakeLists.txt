@@ -1,4 +1,4 @@
 # The run itself takes long and is started by hand (docs/contributing.md). Here that is tested: which
 # mutants there are, and that they do what they say.
 add_area_test(NAME mutation.run_itself
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/mutation_test.py -v AREAS tooling)
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/mutation_test.py -v AREAS long)

@@ -1,15 +1,15 @@
 # The library's replica, in the environment of the member simulation (code/sim/member_sim/).
 if(NOT TARGET raft-net)
-  add_test_unless("raft::net is not built" replica_sim.short_campaign AREAS unit member)
+  add_test_unless("raft::net is not built" replica_sim.short_campaign)
   return()
 endif()
 test_program(replica_sim-tests simulated-members
   backlog_test.cpp campaign_test.cpp directory_run.cpp directory_test.cpp recovery_run.cpp
-  recovery_test.cpp replica_run.cpp simulated_replicas.cpp AREAS unit member)
+  recovery_test.cpp replica_run.cpp simulated_replicas.cpp)
 target_link_libraries(replica_sim-tests PRIVATE raft-net raft-simulation)
-add_area_test(NAME replica_sim.short_campaign COMMAND replica_sim-tests AREAS unit)
+add_test(NAME replica_sim.short_campaign COMMAND replica_sim-tests)
 # This takes too long without optimization.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
-  add_area_test(NAME replica_sim.long_campaign COMMAND replica_sim-tests AREAS member)
+  add_area_test(NAME replica_sim.long_campaign COMMAND replica_sim-tests AREAS long)
   set_tests_properties(replica_sim.long_campaign PROPERTIES ENVIRONMENT RAFT_SEEDS=2000)
 endif()

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Prometheus scrapes raftd and evaluates the shipped rules, unchanged, while faults occur.
 
-`./learn test prometheus` unpacks Debian's Prometheus into build/tools/prometheus. The rules wait
+`./learn test integration` unpacks Debian's Prometheus into build/tools/prometheus. The rules wait
 for up to two minutes before they fire, so the cases run at the same time, each in its own process.
 
     alerts_test.py RAFTD [TEST]
@@ -35,7 +35,7 @@ PROGRAMS = ROOT / "build/tools/prometheus"
 TIMEOUT = 240  # seconds
 
 if not PROGRAMS.is_dir():
-    print("skipped: Prometheus was not found (./learn test prometheus downloads it)")
+    print("skipped: Prometheus was not found (./learn test integration downloads it)")
     sys.exit(77)
 
 

@@ -94,6 +94,6 @@ class Curve(unittest.TestCase):
 
 if __name__ == "__main__":
     if not (PROGRAMS / "service-load").exists():
-        print("skipped: the benchmark is not built; run ./learn test curve")
+        print("skipped: the benchmark is not built; run ./learn test bench")
         sys.exit(77)
     unittest.main()

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Kubernetes' API server lists and watches objects on three members, whose leader is killed.
 
-`./learn test kubernetes` installs kube-apiserver into build/tools/kubernetes with micromamba.
+`./learn test integration` installs kube-apiserver into build/tools/kubernetes with micromamba.
 Every address is on loopback. Where the kernel allows it, the test also runs in a network namespace
 that has no other interface.
 """
@@ -283,7 +283,7 @@ def main():
     parser.add_argument("--isolated", action="store_true", help=argparse.SUPPRESS)
     parser.parse_args(namespace=OPTIONS)
     if APISERVER is None:
-        print("skipped: kube-apiserver was not found (./learn test kubernetes installs it, if "
+        print("skipped: kube-apiserver was not found (./learn test integration installs it, if "
               "micromamba is installed)")
         return 77
     isolate_network()

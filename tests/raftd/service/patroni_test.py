@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Patroni, with three raftd members as its store, elects a PostgreSQL primary and fails over.
 
-`./learn test patroni` unpacks Debian's Patroni and PostgreSQL into build/tools/patroni.
+`./learn test integration` unpacks Debian's Patroni and PostgreSQL into build/tools/patroni.
 
     patroni_test.py RAFTD [TEST]
 """
@@ -32,7 +32,8 @@ try:
 except ImportError:
     psycopg2 = None
 if psycopg2 is None or not PACKAGES.is_dir():
-    print("skipped: Patroni and PostgreSQL were not found (./learn test patroni downloads them)")
+    print("skipped: Patroni and PostgreSQL were not found "
+          "(./learn test integration downloads them)")
     sys.exit(77)
 
 

@@ -1,4 +1,4 @@
-directory_areas(headers)
+directory_areas(long)
 # Once is enough, whatever else is compiled in several ways.
 if(NOT CMAKE_BUILD_TYPE STREQUAL "Release" OR NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   return()

@@ -355,10 +355,10 @@ class Apt(unittest.TestCase):
 
         known = libraries((lint.ROOT / "code/tools/learn/packages.sh").read_text(encoding="utf-8"))
         areas = tomllib.loads(
-            (lint.ROOT / "tests/repository/runner/tiers.toml").read_text(encoding="utf-8"))
+            (lint.ROOT / "tests/repository/runner/areas.toml").read_text(encoding="utf-8"))
         script = ('. code/tools/learn/packages.sh && . code/tools/learn/test_packages.sh && '
                   'packages_for_tests "$@"')
-        needs = areas["lint"]["needs"]
+        needs = areas["kinds"]["lint"]["needs"]
         provided = libraries(output(["bash", "-c", script, "-", *needs], lint.ROOT))
         self.assertEqual(install.HEADERS, {package: Path("/usr/include", known[package])
                                            for package in known.keys() - provided.keys()})

@@ -1,44 +1,33 @@
-"""`./learn test changed`: which files differ from a commit, and their areas in changes.toml."""
+"""Which files differ from a commit, and which areas and shares of CI they need."""
 
 import contextlib
 import subprocess
-import tomllib
 from collections.abc import Sequence
-from dataclasses import dataclass
 from fnmatch import fnmatchcase
-from pathlib import Path
 
-from tiers import DEFAULT, Table, UsageError
+from areas import DEFAULT, QUICK, SHARE, Table, UsageError
 
-FILES_SHOWN = 3
+FILES_SHOWN = 10
 RECENT_COMMITS = 20
 NAME_AREAS = "Name the areas instead, as in ./learn test default lint"
+PAGES = ("*.md", "docs/reference/plain/*.dox", "diagrams/*/*.svg", "LICENSE")
 
 
-@dataclass(frozen=True)
-class Row:
-    """One entry of changes.toml, which explains the fields."""
-
-    areas: Sequence[str]
-    folders: Sequence[str] = ()
-    paths: Sequence[str] = ()
-    alone: bool = False
-
-    def matches(self, file: str) -> bool:
-        folders = [f"{top}/{folder}/*" for top in ("code", "tests") for folder in self.folders]
-        return any(fnmatchcase(file, pattern) for pattern in [*self.paths, *folders])
+def matches(file: str, patterns: Sequence[str]) -> bool:
+    return any(fnmatchcase(file, pattern) for pattern in patterns)
 
 
-def load(file: Path) -> list[Row]:
-    try:
-        return [Row(**fields) for fields in tomllib.loads(file.read_text(encoding="utf-8"))["row"]]
-    except (tomllib.TOMLDecodeError, TypeError) as error:
-        raise UsageError(f"{file}: {error}. The top of the file lists the keys.") from error
+def shares_for(table: Table, file: str) -> list[str]:
+    return [name for name, share in table.shares.items()
+            if matches(file, share.paths) and not matches(file, PAGES)]
 
 
-def areas_of(rows: Sequence[Row], file: str) -> tuple[str, ...]:
-    row = next((row for row in rows if row.matches(file)), Row([]))
-    return (*row.areas,) if row.alone else (DEFAULT, "lint", *row.areas)
+def areas_for(table: Table, file: str) -> list[str]:
+    if matches(file, PAGES):
+        return ["book"]
+    return [DEFAULT, "lint"] + [
+        name for name, area in table.folders.items()
+        if matches(file, [f"code/{name}/*", f"tests/{name.replace('-', '_')}/*", *area.paths])]
 
 
 def git(*arguments: str, problem: str = f"Git cannot list the changed files. {NAME_AREAS}") -> str:
@@ -72,7 +61,9 @@ def changed_files(commit: str | None) -> list[str]:
 
 def files_for_ci(base: str) -> list[str]:
     """The changes since `base`, or else since the upstream branch, or else in the last commits."""
-    recent = git("rev-list", "--first-parent", f"--max-count={RECENT_COMMITS + 1}", "HEAD").split()
+    recent = git("rev-list", "--first-parent", f"--max-count={RECENT_COMMITS + 1}", "HEAD",
+                 problem="Git cannot list the commits, which choose the share. Name one, as in "
+                         ".ci/run simulations").split()
     for candidate in (base, "@{upstream}"):
         with contextlib.suppress(UsageError):  # this clone does not have it
             fork = git("merge-base", "--end-of-options", "HEAD", candidate).strip()
@@ -81,29 +72,36 @@ def files_for_ci(base: str) -> list[str]:
     return changed_files(recent[-1])
 
 
-def changed_pages(commit: str | None = None) -> list[str]:
-    return [file for file in changed_files(commit) if file.endswith(".md") and Path(file).is_file()]
+def rotating_shares(table: Table) -> list[str]:
+    return [name for name in table.shares if name != QUICK]
 
 
-def report(table: Table, rows: Sequence[Row], arguments: Sequence[str]) -> str:
-    """If there is anything to test, the last line is "Areas:" and their names."""
+def shares_for_ci(table: Table, base: str) -> list[str]:
+    """Every share that the change needs. If it needs none, the commit chooses one of all."""
+    needed = {name for file in files_for_ci(base) for name in shares_for(table, file)}
+    return [name for name in table.shares if name in needed] or [choose(rotating_shares(table))]
+
+
+def choose(shares: Sequence[str]) -> str:
+    """Uses the commit's hash, because a shallow clone cannot count the commits before it."""
+    return shares[int(git("rev-parse", "HEAD"), 16) % len(shares)]
+
+
+def report(table: Table, arguments: Sequence[str]) -> str:
+    """If there is anything to test, the last line is "Running:" and the words for ./learn test."""
     if len(arguments) > 1:
         raise UsageError("./learn test changed takes at most one commit, and no areas.")
     commit = arguments[0] if arguments else None
     base = commit or "the upstream branch"
-    by_areas: dict[tuple[str, ...], list[str]] = {}
-    for file in changed_files(commit):
-        by_areas.setdefault(areas_of(rows, file), []).append(file)
-    if not by_areas:
+    files = changed_files(commit)
+    if not files:
         return f"No file differs from {base}, so there is nothing to test."
     lines = [f"Files that differ from {base}:"]
-    for areas, files in by_areas.items():
-        lines += [f"  {file if file.isprintable() else ascii(file)}"
-                  for file in files[:FILES_SHOWN]]
-        if len(files) > FILES_SHOWN:
-            lines.append(f"  and {len(files) - FILES_SHOWN} more")
-        lines.append(f"    -> {' '.join(areas)}")
-    names = [area.name for area in table.select([name for areas in by_areas for name in areas])]
-    if DEFAULT in names and "pages" in names:
-        names.remove("pages")  # the default area contains it
-    return "\n".join([*lines, f"Areas: {' '.join(names)}"])
+    lines += [f"  {file if file.isprintable() else ascii(file)}" for file in files[:FILES_SHOWN]]
+    if len(files) > FILES_SHOWN:
+        lines.append(f"  and {len(files) - FILES_SHOWN} more")
+    areas = {name for file in files for name in areas_for(table, file)}
+    shares = {name for file in files for name in shares_for(table, file)}
+    words = [name for name in table.areas if name in areas]
+    words += [SHARE + name for name in table.shares if name in shares]
+    return "\n".join([*lines, f"Running: {' '.join(words)}"])

@@ -2,6 +2,7 @@
 """`./learn test changed` with the real tables, in a small temporary clone."""
 
 import contextlib
+import fnmatch
 import json
 import os
 import re
@@ -13,12 +14,11 @@ from pathlib import Path
 from unittest import mock
 
 import changes
-import rotation
-from tiers import Table, UsageError
+from areas import Table, UsageError
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
-TABLE, ROWS = Table.load(HERE / "tiers.toml"), changes.load(HERE / "changes.toml")
+TABLE = Table(HERE)
 
 
 def git(*arguments: str) -> None:
@@ -38,7 +38,7 @@ def commit() -> None:
 
 
 def report(*arguments: str) -> str:
-    return changes.report(TABLE, ROWS, arguments)
+    return changes.report(TABLE, arguments)
 
 
 def included_folders(*headers: str) -> set[str]:
@@ -48,7 +48,7 @@ def included_folders(*headers: str) -> set[str]:
         found.add(header := pending.pop())
         text = (ROOT / "code" / header).read_text(encoding="utf-8")
         pending |= set(re.findall(r'^#include "(.*)"', text, re.MULTILINE)) - found
-    return {header.partition("/")[0] for header in found}
+    return {header.rpartition("/")[0] for header in found}
 
 
 @unittest.skipUnless(shutil.which("git"), "git is not installed")
@@ -81,7 +81,6 @@ class Clone(unittest.TestCase):
         self.assertEqual(changes.changed_files(None), ["code/my/file", "myself"])
         commit()
         self.assertEqual(changes.files_for_ci(""), ["code/my/file", "myself"])
-        self.assertEqual(changes.changed_pages(), [])
 
     def test_new_commits_of_the_upstream_branch_do_not_count(self) -> None:
         git("checkout", "main")
@@ -90,50 +89,35 @@ class Clone(unittest.TestCase):
         git("checkout", "work")
         self.assertEqual(changes.changed_files(None), [])
 
-    def test_a_page_needs_only_the_checks_of_pages(self) -> None:
+    def test_a_page_needs_only_the_checks_of_the_book(self) -> None:
         write("chapters/06-cluster/chapter.md", "code/plain/README.md")
-        self.assertEqual(report().splitlines()[-1], "Areas: pages")
-        commit()
-        write("edited", "a page.md")
-        os.remove("code/plain/README.md")
-        self.assertEqual(changes.changed_pages("HEAD"), ["a page.md"])
+        self.assertEqual(report().splitlines()[-1], "Running: book")
 
-    def test_the_areas_of_all_files_run_once_each(self) -> None:
-        write("README.md", "unlisted", *(f"code/plain/store/{name}.h" for name in "abcde"))
-        self.assertIn("store/c.h\n  and 2 more\n    -> default lint plain-long", report())
-        self.assertEqual(report().splitlines()[-1],
-                         "Areas: default solutions coding exercises plain-short plain "
-                         "plain-processes plain-long chapter-proof chapter-proof-1 "
-                         "chapter-proof-2 chapter-proof-3 mine stored-data saved-solutions lint")
+    def test_the_tests_of_all_files_run_once_each(self) -> None:
+        write("unlisted", *(f"tests/stored_data/{name}.py" for name in "abcdefghijk"))
+        self.assertEqual(report().splitlines()[-3:], [
+            "  tests/stored_data/j.py", "  and 2 more",
+            "Running: default stored-data lint --share=stored-data"])
 
-    def test_the_files_that_follow_a_change_to_the_plain_raft_add_no_area(self) -> None:
-        write("code/plain/election/raft.h")
-        areas = report().splitlines()[-1]
-        write("chapters/02-election/chapter.md", "diagrams/02-election/split-vote.svg",
-              "exercises/02-election/10-two-leaders/solution/raft.h.diff",
-              "docs/reference/plain/raft.dox", "tests/tools/verify/edits.toml",
-              "tests/book/plain_versions.txt")
-        self.assertEqual(report().splitlines()[-1], areas)
-
-    def test_github_runs_every_group_that_the_change_needs_and_ci_run_one_of_them(self) -> None:
+    def test_github_runs_every_share_that_the_change_needs_and_ci_run_one_of_them(self) -> None:
         shutil.copytree(HERE, "tests/repository/runner")
         shutil.copytree(ROOT / ".ci", ".ci")
         commit()
-        write("tests/raftd/service/patroni_test.py", "tests/repository/headers/new.cpp")
+        write("tests/bench/new.cpp", "tests/repository/headers/new.cpp")
         commit()
-        output = subprocess.check_output([".ci/groups"], encoding="utf-8", env={
-            "PATH": os.environ["PATH"], "RAFT_CI_BASE": "HEAD~"})
-        needed = [TABLE.areas[name].rotation for name in ("patroni", "headers")]
-        self.assertCountEqual(json.loads(output.removeprefix("groups=")), needed)
-        self.assertIn(rotation.group_of_change(TABLE, ROWS, "HEAD~"), needed)
+        needed = ["bench", "traces-and-headers"]
+        for everything, expected in (("", needed), ("true", list(TABLE.shares.keys() - {"quick"}))):
+            output = subprocess.check_output([".ci/shares"], encoding="utf-8", env={
+                "PATH": os.environ["PATH"], "RAFT_CI_BASE": "HEAD~", "RAFT_CI_ALL": everything})
+            self.assertCountEqual(json.loads(output.removeprefix("shares=")), expected)
+        self.assertIn(changes.choose(changes.shares_for_ci(TABLE, "HEAD~")), needed)
 
-    def test_a_change_that_needs_no_group_gets_any_one(self) -> None:
-        write("README.md")
-        commit()
-        count = rotation.last_group(TABLE)
-        with mock.patch("rotation.current_commit", side_effect=[f"{n:x}" for n in range(count)]):
-            chosen = [rotation.groups_of_change(TABLE, ROWS, "") for _ in range(count)]
-        self.assertCountEqual(chosen, [[group + 1] for group in range(count)])
+    def test_a_change_that_needs_no_share_gets_any_one(self) -> None:
+        shares = changes.rotating_shares(TABLE)
+        with (mock.patch("changes.files_for_ci", return_value=["README.md"]),
+              mock.patch("changes.git", side_effect=[f"{n:x}" for n in range(len(shares))])):
+            chosen = [changes.shares_for_ci(TABLE, "") for _ in shares]
+        self.assertEqual(chosen, [[name] for name in shares])
 
     def test_ci_takes_the_last_20_commits_if_it_has_nothing_to_compare_with(self) -> None:
         self.assertEqual(changes.files_for_ci(""), [])
@@ -150,8 +134,7 @@ class Clone(unittest.TestCase):
     def test_each_mistake_has_a_remedy(self) -> None:
         for word in ("absent", "--all", "", "edited", "HEAD:edited"):
             self.assertRaisesRegex(UsageError, f"'{word}' is not a commit. Name a", report, word)
-        self.assertRaisesRegex(UsageError, "at most one commit", report, "HEAD", "unit")
-        self.assertRaisesRegex(UsageError, "without other", TABLE.select, ["unit", "changed"])
+        self.assertRaisesRegex(UsageError, "at most one commit", report, "HEAD", "raft")
         git("checkout", "--detach")
         self.assertRaisesRegex(UsageError, "no upstream branch.*changed HEAD", report)
         with mock.patch.dict(os.environ, PATH="absent"):
@@ -163,49 +146,35 @@ class Clone(unittest.TestCase):
         self.assertRaisesRegex(UsageError, "not a usable Git clone.*Name the areas", report)
 
 
-class RealTable(unittest.TestCase):
-    def test_each_folder_of_the_code_and_the_tests_is_in_one_row(self) -> None:
-        folders = {path.name for top in ("code", "tests") for path in (ROOT / top).iterdir()
-                   if path.is_dir() and path.name not in ("__pycache__", "node_modules")}
-        self.assertCountEqual([folder for row in ROWS for folder in row.folders], folders)
-
-    def test_the_area_for_pages_refreshes_the_changed_ones_or_else_all(self) -> None:
-        with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
-            Path("learn").write_text('#!/bin/sh\nprintf "%s," "$@"', encoding="utf-8")
-            os.chmod("learn", 0o755)
-            for pages, arguments in (("a b.md\nc.md", b"a b.md,c.md,"), ("", b"")):
-                printed = subprocess.check_output(TABLE.areas["pages"].command,
-                                                  env={**os.environ, "RAFT_CHANGED_PAGES": pages})
-                self.assertEqual(printed, b"refresh,--check," + arguments)
-
-    def test_a_file_selects_the_area_that_runs_it(self) -> None:
-        for file, area in (("chapters/04-safety/demo.cpp", "mine"),
-                           ("code/tools/cli/chapter_of.sh", "mine"), ("code/plain/cluster/ask", "zsh"),
-                           ("code/sim/plain_host/steps.h", "pipe-long"),
-                           ("exercises/own-raft/starter/raft.go", "go"),
-                           ("docs/_refresh/refresh.py", "authoring")):
-            self.assertIn(area, changes.areas_of(ROWS, file), file)
+class RealTables(unittest.TestCase):
+    def test_a_file_selects_the_tests_that_run_it(self) -> None:
+        for file, area, share in (("chapters/04-safety/demo.cpp", "tools", "mine"),
+                                  ("code/tools/cli/chapter_of.sh", "plain", "mine"),
+                                  ("code/plain/cluster/ask", "plain", "zsh"),
+                                  ("code/sim/plain_host/steps.h", "plain", "own-raft"),
+                                  ("exercises/own-raft/starter/raft.go", "exercises", "grading"),
+                                  ("docs/_refresh/refresh.py", "book", "site")):
+            self.assertIn(area, changes.areas_for(TABLE, file), file)
+            self.assertIn(share, changes.shares_for(TABLE, file), file)
 
     def test_the_protocol_and_storage_select_the_long_simulations(self) -> None:
         """They are whatever the complete node, its server and its messages' encoding consist of."""
         folders = included_folders("raft/availability/available_node.h", "raft/server/server.h",
                                    "raft/wire/datagram.h")
-        self.assertLessEqual({"election", "safety", "storage"}, folders)
+        self.assertLessEqual({"raft/election", "raft/safety", "raft/storage"}, folders)
         for file in (file for folder in folders for file in ROOT.glob(f"code/{folder}/**/*")):
             if file.suffix in (".h", ".cpp"):
-                areas = TABLE.select(changes.areas_of(ROWS, file.relative_to(ROOT).as_posix()))
-                self.assertLessEqual({"member", "killed", "server", "protocol-asan"},
-                                     {area.name for area in areas}, file)
+                shares = changes.shares_for(TABLE, file.relative_to(ROOT).as_posix())
+                self.assertLessEqual({"simulations", "raftd", "asan-raft"}, set(shares), file)
 
-    def test_some_file_selects_each_area_that_ci_runs(self) -> None:
-        selected = TABLE.select(["lint", *(area for row in ROWS for area in row.areas)])
-        self.assertEqual([area.name for area in TABLE.areas.values()
-                          if (area.ci or area.rotation) and area not in selected], [])
-
-    def test_every_path_and_area_exists(self) -> None:
-        for row in ROWS:
-            self.assertLessEqual(set(row.areas), set(TABLE.areas))
-            self.assertEqual([path for path in row.paths if not any(ROOT.glob(path))], [])
+    @unittest.skipUnless((ROOT / ".git").exists(), "this is not a Git clone")
+    def test_every_pattern_matches_a_file_and_some_file_needs_each_share(self) -> None:
+        files = subprocess.check_output(["git", "ls-files"], cwd=ROOT, encoding="utf-8").split("\n")
+        patterns = {path for area in TABLE.folders.values() for path in area.paths}
+        for name in changes.rotating_shares(TABLE):
+            self.assertTrue(TABLE.shares[name].paths, name)
+            patterns.update(TABLE.shares[name].paths)
+        self.assertEqual([path for path in patterns if not fnmatch.filter(files, path)], [])
 
 
 if __name__ == "__main__":

@@ -16,6 +16,17 @@ function(add_test_unless reason name)
   set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77)
 endfunction()
 
+# missing_program(RESULT PROGRAM...): a REASON, which is empty if all of them are installed.
+function(missing_program result)
+  set(${result} "" PARENT_SCOPE)
+  foreach(program ${ARGN})
+    find_program(path_of_${program} ${program} NO_CACHE)
+    if(NOT path_of_${program})
+      set(${result} "${program} is not installed" PARENT_SCOPE)
+    endif()
+  endforeach()
+endfunction()
+
 # add_node_test(REASON NAME FILE): the same for a suite of node's test runner.
 function(add_node_test reason name file)
   find_program(NODE node)

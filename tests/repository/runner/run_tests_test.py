@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """The runner with the real CMake, ctest and test frameworks, on the project in sample/."""
 
-import json
 import re
 import shutil
 import subprocess
@@ -13,18 +12,27 @@ from pathlib import Path
 import skips
 
 HERE = Path(__file__).resolve().parent
+CTEST = ["env", "-u", "RAFT_ALL_TESTS", "ctest"]  # a preset may have started this test
 
 
 def copy_sample(root: Path) -> None:
     shutil.copytree(HERE / "sample", root, dirs_exist_ok=True)
     shutil.copytree(HERE, root / "tests/repository/runner")
-    shutil.copy(HERE / "sample/tiers.toml", root / "tests/repository/runner")
+    for table in ("areas.toml", "shares.toml"):
+        shutil.copy(HERE / "sample" / table, root / "tests/repository/runner")
     shutil.copytree(HERE.parents[2] / ".ci", root / ".ci")
-    shutil.copytree(HERE.parents[2] / "code/tools/cmake", root / "code/tools/cmake")
 
 
 def replace(file: Path, old: str, new: str) -> None:
     file.write_text(file.read_text(encoding="utf-8").replace(old, new), encoding="utf-8")
+
+
+def built(root: Path) -> list[str]:
+    return sorted(file.name.removesuffix("-built") for file in root.glob("build/*-built"))
+
+
+def started(output: str) -> list[str]:
+    return sorted(re.findall(r"Start +\d+: (.*)", output))
 
 
 class SampleProject(unittest.TestCase):
@@ -40,40 +48,33 @@ class SampleProject(unittest.TestCase):
                        stdout=subprocess.DEVNULL)
 
     def setUp(self) -> None:
-        self.table = Path(shutil.copy(HERE / "sample/tiers.toml", self.root / "tests/repository/runner"))
-        self.lists = Path(shutil.copy(HERE / "sample/CMakeLists.txt", self.root))
+        for file in self.root.glob("build/*-built"):
+            file.unlink()
 
     def runner(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run([sys.executable, "-B", str(HERE / "run_tests.py"), *arguments],
                               cwd=self.root, capture_output=True, encoding="utf-8", check=False)
 
-    def run_area(self, area: str) -> list[str]:
+    def run_area(self, *words: str) -> list[str]:
         """Runs every step, and returns the lines of the report."""
-        for step in self.runner("plan", area).stdout.splitlines():
-            self.runner("run", step.split()[0])
-        return self.runner("report", area).stdout.strip().splitlines()
+        for step in self.runner("plan", *words).stdout.splitlines():
+            self.runner("run", step.split(":")[0], *words)
+        return self.runner("report", *words).stdout.strip().splitlines()
 
-    def test_the_default_tier_builds_and_runs_only_what_names_no_area(self) -> None:
-        (self.root / "build/slow-built").unlink(missing_ok=True)
-        self.assertEqual(self.run_area("default"), ["2 passed, 0 failed, 0 skipped"])
-        self.assertTrue((self.root / "build/quick-built").exists())
-        self.assertFalse((self.root / "build/slow-built").exists())
-        self.assertEqual(self.run_area("slow"), ["1 passed, 0 failed, 0 skipped"])
-        total = self.runner("ci-report", "default", "slow")
-        self.assertEqual((total.returncode, total.stdout), (0, "\n3 passed, 0 failed, 0 skipped\n"))
+    def test_the_default_area_builds_the_products_the_book_and_its_own_programs(self) -> None:
+        self.assertEqual(self.run_area(), ["2 passed, 0 failed, 0 skipped"])
+        self.assertEqual(built(self.root), ["book", "first", "product"])
 
-    def test_ci_builds_a_background_area_before_it_runs_its_command(self) -> None:
-        (self.root / "build/slow-built").unlink(missing_ok=True)
-        run = subprocess.run([self.root / ".ci/run", "1"], stdout=subprocess.PIPE,
-                             encoding="utf-8", check=False)
-        self.assertEqual((run.returncode, run.stdout.splitlines()[-1]),
-                         (0, "4 passed, 0 failed, 0 skipped"), run.stdout)
+    def test_a_folder_builds_and_runs_its_long_tests_only_if_asked(self) -> None:
+        self.assertEqual(self.run_area("unit"), ["2 passed, 0 failed, 0 skipped"])
+        self.assertEqual(built(self.root), ["first", "second"])
+        self.assertEqual(self.run_area("long", "unit"), ["4 passed, 0 failed, 0 skipped"])
 
-    def test_ci_runs_a_test_of_two_areas_once(self) -> None:
-        replace(self.table, "[slow]", "[slow]\nci = true")
-        replace(self.lists, "COMMAND true)", "COMMAND true)\nlabel_test(passes default slow)")
-        output = subprocess.check_output([self.root / ".ci/run", "1"], encoding="utf-8")
-        self.assertEqual(re.findall(r"Start +\d+: (.*)", output), ["passes", "slow.passes"])
+    def test_ci_runs_each_test_once_and_builds_only_for_its_share(self) -> None:
+        output = subprocess.check_output([self.root / ".ci/run", "slow"], encoding="utf-8")
+        self.assertEqual(started(output), ["first", "second", "slow"])
+        self.assertEqual(built(self.root), ["book", "first", "linter", "product", "second", "slow"])
+        self.assertEqual(output.splitlines()[-1], "5 passed, 0 failed, 0 skipped")
 
     def test_every_skip_is_named_with_its_reason(self) -> None:
         report = self.run_area("skips")
@@ -83,27 +84,21 @@ class SampleProject(unittest.TestCase):
             "  skips.Sample.Never: Disabled",
             "  skips.whole_program (cases.cpp:5): cannot mount",
             "  skips.exit_code: no disk",
-            "  skips.regex: no browser here",
+            "  skips.tool: no-such-tool is not installed",
+            "  absent: CMake did not create this target; ./learn doctor lists missing packages",
             "  skips.placeholder: raftd is not built",
             "  skips.unittest (Sample.test_decorated): tmux isn't installed",
             "  skips.unittest (Sample.test_late): no /dev/full",
             unnamed, unnamed])
-        self.assertEqual(report[-1], "1 passed, 0 failed, 10 skipped")
+        self.assertEqual(report[-1], "1 passed, 0 failed, 11 skipped")
+        self.assertEqual(self.runner("report", "skips").returncode, 0)
+        self.assertEqual(self.runner("ci-report", "skips").returncode, 1)
 
     @unittest.skipUnless(shutil.which("node"), "node is not installed")
     def test_skips_inside_a_node_suite_are_named(self) -> None:
         self.assertEqual(self.run_area("node")[1:], [
             "  node.suite (draws): no chromium", "  node.suite (plays): no reason given", "",
             "0 passed, 0 failed, 2 skipped"])
-
-    def test_a_skip_fails_only_in_ci(self) -> None:
-        report = self.run_area("script")
-        self.assertIn("  script: fuzz-http is not built", report)
-        self.assertIn("script (raftd): CMake did not create this target", report[1])
-        self.assertEqual(self.runner("report", "script").returncode, 0)
-        strict = self.runner("ci-report", "script")
-        self.assertEqual(strict.returncode, 1)
-        self.assertTrue(strict.stdout.endswith("\n0 passed, 0 failed, 2 skipped\n"))
 
     def test_a_test_that_could_not_start_is_a_failure(self) -> None:
         report = self.run_area("fails")
@@ -113,43 +108,32 @@ class SampleProject(unittest.TestCase):
         self.assertEqual(self.runner("report", "fails").returncode, 1)
 
     def test_a_failed_build_and_a_step_that_did_not_run_are_failures(self) -> None:
-        self.assertEqual(self.run_area("broken")[-1], "1 passed, 1 failed, 0 skipped")
-        self.runner("plan", "broken")
-        self.assertEqual(self.runner("run", "build-broken").returncode, 1)
-        report = self.runner("report", "broken").stdout
+        self.runner("plan", "package")
+        self.assertEqual(self.runner("run", "build-package", "package").returncode, 1)
+        report = self.runner("report", "package").stdout
         self.assertIn("error: no", report)
         self.assertIn("0 passed, 2 failed, 0 skipped", report)
 
     def test_an_area_without_tests_and_a_test_in_an_unknown_area_fail(self) -> None:
-        replace(self.lists, "slow-built AREAS slow", "slow-built AREAS fails")
-        self.assertIn("This area has no test", "".join(self.run_area("slow")))
-        replace(self.lists, "AREAS node", "AREAS nod")
-        self.assertIn("node.suite cannot be in the area 'nod'", "".join(self.run_area("default")))
+        self.assertIn("ctest found no test", "".join(self.run_area("empty")))
+        lists = self.root / "unit/CMakeLists.txt"
+        replace(lists, "slow long", "slow lung")
+        self.addCleanup(self.runner, "run", "build-unit", "unit")  # configures again
+        self.addCleanup(replace, lists, "slow lung", "slow long")
+        self.assertIn("slow cannot be in the area 'lung'", "".join(self.run_area("default")))
 
     def ctest(self, *arguments: str) -> str:
-        return subprocess.run(["ctest", "--test-dir", "build", *arguments], cwd=self.root,
-                              stdout=subprocess.PIPE, encoding="utf-8", check=False).stdout
+        return subprocess.run([*CTEST, *arguments], cwd=self.root, stdout=subprocess.PIPE,
+                              encoding="utf-8", check=False).stdout
 
-    def labeled(self, label: str) -> list[str]:
-        listing = json.loads(self.ctest("-L", label, "--show-only=json-v1"))
-        return [test["name"] for test in listing["tests"]]
-
-    def test_ctest_has_the_areas_as_labels_also_for_discovered_cases(self) -> None:
-        replace(self.lists, "cases PROPERTIES AREAS skips", 'cases PROPERTIES AREAS "skips;slow"')
-        replace(self.lists, "cases skips.)", "cases skips.)\nlabel_cases(cases Passes node)")
-        self.runner("run", "build-skips")
-        self.assertEqual(self.labeled("default"), ["passes"])
-        self.assertIn("skips.Sample.Skips", self.labeled("skips"))
-        self.assertIn("skips.Sample.Skips", self.labeled("slow"))
-        self.assertEqual(self.labeled("node"), ["skips.Sample.Passes", "node.suite"])
-
-    def test_the_catch_all_takes_the_areas_of_other_presets_except_what_it_omits(self) -> None:
-        replace(self.table, "[slow]", 'omits = ["pass*"]\n[slow]\npreset = "asan"')
-        self.runner("run", "build-default")
-        self.assertEqual(self.labeled("default"), ["slow.passes"])
+    def test_discovered_cases_have_labels_and_a_plain_ctest_leaves_them_out(self) -> None:
+        self.runner("run", "build-skips", "skips")
+        self.assertEqual(started(self.ctest("--preset", "release", "-L", "tsan", "-L", "skips")),
+                         ["skips.Sample.Passes"])
+        self.assertEqual(started(self.ctest("--test-dir", "build")), ["first"])
 
     def test_ctest_has_a_default_timeout(self) -> None:
-        self.assertIn("Test timeout computed to be: 1800", self.ctest("-L", "default", "-V"))
+        self.assertIn("Test timeout computed to be: 1800", self.ctest("--test-dir", "build", "-V"))
 
 
 class PlainCMake(unittest.TestCase):
@@ -166,27 +150,16 @@ class PlainCMake(unittest.TestCase):
 
     def ctest(self, *arguments: str) -> tuple[bool, list[str]]:
         """Whether it passed, and the tests that it started."""
-        done = subprocess.run(["ctest", "--test-dir", "build", *arguments], cwd=self.root,
+        done = subprocess.run([*CTEST, *arguments], cwd=self.root,
                               capture_output=True, encoding="utf-8", check=False)
-        return done.returncode == 0, re.findall(r"Start +\d+: (.*)", done.stdout)
+        return done.returncode == 0, started(done.stdout)
 
-    def test_it_builds_and_runs_the_default_area_unless_asked_for_more(self) -> None:
-        self.assertCountEqual([file.name for file in self.root.glob("build/*-built")],
-                              ["quick-built", "manual-built"])
-        for options in (["-j", "2"], ["-E", "slow"], ["-LE", "slow"]):
-            self.assertEqual(self.ctest(*options), (True, ["passes"]), options)
+    def test_it_builds_and_runs_the_default_area_and_the_preset_has_the_rest(self) -> None:
+        self.assertEqual(built(self.root), ["book", "first", "product"])
+        self.assertEqual(self.ctest("--test-dir", "build", "-j", "2"), (True, ["first"]))
+        self.assertEqual(self.ctest("--preset", "release", "-R", "slow$"), (False, ["slow"]))
         self.cmake("--build", "build", "--target", "slow-program")
-        for option in ("-L", "--label-regex", "-R", "--tests-regex"):
-            self.assertEqual(self.ctest(option, "slow"), (True, ["slow.passes"]), option)
-
-    def test_the_failed_test_is_rerun_after_either_kind_of_run(self) -> None:
-        self.assertEqual(self.ctest("-L", "slow"), (False, ["slow.passes"]))
-        self.assertEqual(self.ctest("--rerun-failed"), (False, ["slow.passes"]))
-        replace(self.root / "CMakeLists.txt", "add_custom_target(long-tests)",
-                "add_custom_target(long-tests)\nlabel_test(fails.with_a_skip default)")
-        self.cmake("-B", "build")
-        self.assertEqual(self.ctest(), (False, ["passes", "fails.with_a_skip"]))
-        self.assertEqual(self.ctest("--rerun-failed"), (False, ["fails.with_a_skip"]))
+        self.assertEqual(self.ctest("--preset", "release", "--rerun-failed"), (True, ["slow"]))
 
 
 class Output(unittest.TestCase):

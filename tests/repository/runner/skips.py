@@ -54,15 +54,15 @@ def in_script(output: str) -> list[Skip]:
     return [("", reason) for reason in re.findall(r"^[Ss]kipped: (.*)$", output, re.MULTILINE)]
 
 
-def results_of(name: str, outcome: Outcome, output: str, why: str = "") -> Iterator[Result]:
+def results_of(name: str, outcome: Outcome, output: str) -> Iterator[Result]:
     """One result for each skipped case. A test with a skipped case does not count as passed.
-    A test that was skipped as a whole has the reason `why`, or else its last line of output."""
+    A test that was skipped as a whole has its last line of output as the reason."""
     skips = in_unittest(output) + in_node(output) + in_googletest(output) + in_script(output)
     for case, reason in skips:
         yield Result(name if name.endswith(case) else f"{name} ({case})", Outcome.SKIPPED, reason)
     if outcome is Outcome.FAILED:
         yield Result(name, outcome, output)
     elif not skips and outcome is Outcome.SKIPPED:
-        yield Result(name, outcome, why or output.strip().rpartition("\n")[2] or NO_REASON)
+        yield Result(name, outcome, output.strip().rpartition("\n")[2] or NO_REASON)
     elif not skips:
         yield Result(name, outcome)

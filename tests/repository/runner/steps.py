@@ -1,6 +1,5 @@
-"""The steps of a test area: build its programs, build its documents, run its tests or script."""
+"""The steps of a selection: build its programs, build its documents, and run its tests."""
 
-import re
 import subprocess
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
@@ -8,93 +7,67 @@ from functools import partial
 from pathlib import Path
 
 import ctest
+from areas import Selection, Table
 from results import Outcome, Result
-from skips import results_of
-from tiers import Area
-
-SKIP_EXIT_CODE = 77
 
 
 @dataclass(frozen=True)
 class Step:
     name: str  # also the name of its log and of its results file
-    area: Area
-    kind: str  # build, document or test; an area stops if its build step fails
+    selection: Selection
+    kind: str  # build, document or test; the other steps do not run if the build fails
     title: str
     run: Callable[[], list[Result]]
 
 
-def steps_of(area: Area, tested: set[str]) -> Iterator[Step]:
-    if area.has_tests or area.targets:
-        yield Step(f"build-{area.name}", area, "build", f"building ({area.name})",
-                   partial(build, area))
-    for document in area.documents:
-        yield Step(f"make-{document}", area, "document", f"making {document}, warnings as errors",
-                   partial(make_document, area, document))
-    if area.has_tests:
-        yield Step(f"test-{area.name}", area, "test", f"testing ({area.name})",
-                   partial(run_tests, area, tested))
-    if area.command:
-        yield Step(f"run-{area.name}", area, "test", f"checking ({area.name})",
-                   partial(run_command, area.name, area.command))
+def steps_of(table: Table, selections: Sequence[Selection]) -> Iterator[Step]:
+    made: set[str] = set()
+    for selection in selections:
+        name = selection.name
+        yield Step(f"build-{name}", selection, "build", f"building ({name})",
+                   partial(build, selection))
+        for area in () if selection.after_default else table.areas_of(selection):
+            for document in sorted(set(area.documents) - made):
+                made.add(document)
+                yield Step(f"make-{document}", selection, "document",
+                           f"making {document}, warnings as errors", partial(make, document))
+        yield Step(f"test-{name}", selection, "test", f"testing ({name})",
+                   partial(ctest.run, selection))
 
 
-def run_command(name: str, command: Sequence[str]) -> list[Result]:
-    """Runs a command as one test, passing its output on as it arrives."""
+def cmake_build(name: str, preset: str, targets: Sequence[str]) -> Result:
+    """Passes the output on as it arrives, for the line that shows the progress."""
     lines = []
-    try:
-        with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                              encoding="utf-8", errors="replace") as process:
-            for line in process.stdout or ():
-                print(line, end="", flush=True)
-                lines.append(line)
-    except OSError as error:
-        return [Result(name, Outcome.FAILED, f"Cannot run {command[0]}: {error.strerror}.")]
-    outcomes = {0: Outcome.PASSED, SKIP_EXIT_CODE: Outcome.SKIPPED}
-    return list(results_of(name, outcomes.get(process.returncode, Outcome.FAILED), "".join(lines)))
+    with subprocess.Popen(["cmake", "--build", "--preset", preset, "--target", *targets],
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8",
+                          errors="replace") as process:
+        for line in process.stdout or ():
+            print(line, end="", flush=True)
+            lines.append(line)
+    if process.returncode != 0:
+        return Result(name, Outcome.FAILED, "".join(lines))
+    return Result(name, Outcome.PASSED)
 
 
-def cmake_build(name: str, preset: str, wanted: Sequence[str]) -> list[Result]:
-    return run_command(name, ["cmake", "--build", "--preset", preset, "--target", *wanted])
+def programs(selection: Selection) -> list[str]:
+    directory = "" if selection.preset == "release" else selection.preset
+    file = Path("build", directory, "test-programs.txt")  # a build without tests lacks it
+    lines = file.read_text(encoding="utf-8").splitlines() if file.exists() else []
+    return sorted({line.split()[0] for line in lines if selection.builds(line)})
 
 
-def existing_targets(preset: str) -> list[str]:
-    directory = Path("build") if preset == "release" else Path("build", preset)
-    listing = subprocess.check_output(["ninja", "-C", directory, "-t", "targets", "all"],
-                                      encoding="utf-8")
-    return re.findall(r"^([\w.+-]+): \S+$", listing, re.MULTILINE)
+def build(selection: Selection) -> list[Result]:
+    """A successful build is not a test, so it has no result."""
+    build_targets = partial(cmake_build, f"building ({selection.name})", selection.preset)
+    result = build_targets(["build.ninja"])  # an edited CMake file may add or remove programs
+    if result.outcome is Outcome.PASSED and (targets := programs(selection)):
+        result = build_targets(targets)
+    return [result] if result.outcome is Outcome.FAILED else []
 
 
-def no_such_target(area: Area, target: str) -> Result:
-    return Result(f"{area.name} ({target})", Outcome.SKIPPED,
-                  "CMake did not create this target; ./learn doctor lists missing packages")
-
-
-def build(area: Area) -> list[Result]:
-    """Builds what the area runs. A successful build is not a test, so it has no result."""
-    def failures(wanted: Sequence[str]) -> list[Result]:
-        results = cmake_build(f"building ({area.name})", area.preset, wanted) if wanted else []
-        return [result for result in results if result.outcome is Outcome.FAILED]
-
-    if failed := failures(["build.ninja"]):  # an edited CMake file may add or remove targets
-        return failed
-    existing = existing_targets(area.preset)
-    wanted = [*area.targets, f"programs-{area.name}"] if area.has_tests else area.targets
-    absent = [no_such_target(area, target) for target in wanted if target not in existing]
-    return absent + failures([target for target in wanted if target in existing])
-
-
-def make_document(area: Area, target: str) -> list[Result]:
-    if target not in existing_targets(area.preset):
-        return [no_such_target(area, target)]
-    return cmake_build(target, area.preset, [target])
-
-
-def run_tests(area: Area, tested: set[str]) -> list[Result]:
-    tests = ctest.list_tests(area.preset)
-    selected = {test.name for test in tests if area.name in test.labels}
-    if not selected:
-        return [Result(area.name, Outcome.FAILED, "This area has no test. Register one with "
-                       f"AREAS {area.name}, or remove the area from tests/repository/runner/tiers.toml.")]
-    selected -= {test.name for test in tests if tested.intersection(test.labels)}
-    return ctest.run(area.preset, tests, selected) if selected else []
+def make(document: str) -> list[Result]:
+    if subprocess.run(["ninja", "-C", "build", "-t", "query", document], capture_output=True,
+                      check=False).returncode != 0:
+        return [Result(document, Outcome.SKIPPED,
+                       "CMake did not create this target; ./learn doctor lists missing packages")]
+    return [cmake_build(document, "release", [document])]

@@ -1,4 +1,5 @@
 # Every scenario in diagrams/ must give the transcript and the trace that were recorded.
+directory_areas(default)
 set(golden ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/golden.py
   --raft $<TARGET_FILE:raft-program> --cache ${PROJECT_BINARY_DIR}/golden)
 raft_glob(scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/diagrams/*/*.raft)

@@ -1,34 +1,34 @@
+set(FOLDER_AREA plain) # these test the plain Raft, through its host in the simulator
 test_program(plain-tests raft-simulation plain_raft_test.cpp plain_database_test.cpp
   plain_faults_test.cpp plain_files_test.cpp plain_performance_test.cpp plain_rules_test.cpp
-  joining_server_test.cpp AREAS plain-short plain-long)
+  joining_server_test.cpp)
 target_link_libraries(plain-tests PRIVATE own-raft-levels)
 optimise(-O1 plain-tests)
 include(pipelined.cmake)
 include_pipelined_plain_raft(plain-tests)
 include_switchable_plain_raft(plain-tests)
-add_area_test(NAME plain.simulated
-  COMMAND plain-tests --gtest_brief=1 --gtest_filter=-*Level16.*:*Long.* AREAS plain-short)
+add_test(NAME plain.simulated
+  COMMAND plain-tests --gtest_brief=1 --gtest_filter=-*Level16.*:*Long.*)
 add_area_test(NAME plain.level_16 COMMAND plain-tests --gtest_brief=1 --gtest_filter=*Level16.*
-  AREAS plain-long)
+  AREAS long)
 add_area_test(NAME plain.simulated_long COMMAND plain-tests --gtest_brief=1 --gtest_filter=*Long.*
-  AREAS plain-long)
-test_program(plain-service-tests raft-core plain_service_test.cpp AREAS plain-short)
+  AREAS long)
+test_program(plain-service-tests raft-core plain_service_test.cpp)
 include_switchable_plain_raft(plain-service-tests)
-add_area_test(NAME plain.simulated_service COMMAND plain-service-tests --gtest_brief=1
-  AREAS plain-short)
+add_test(NAME plain.simulated_service COMMAND plain-service-tests --gtest_brief=1)
 add_area_test(NAME plain.programs
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/programs_test.py -v AREAS default plain-short)
-add_area_test(NAME plain.paxos COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/paxos_test.py -v
-  AREAS plain-short)
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/programs_test.py -v AREAS default)
+add_test(NAME plain.paxos COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/paxos_test.py -v)
 set(REWRITER_TEST ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/rewriter_test.py)
-add_test(NAME plain.rewriter COMMAND ${REWRITER_TEST} Rewriting)
-add_area_test(NAME plain.rewriter_gcov COMMAND ${REWRITER_TEST} AgainstGcov AREAS mine)
-add_area_test(NAME plain.rewriter_awks COMMAND ${REWRITER_TEST} OtherAwks AREAS mine)
+add_area_test(NAME plain.rewriter COMMAND ${REWRITER_TEST} Rewriting AREAS default)
+add_area_test(NAME plain.rewriter_gcov COMMAND ${REWRITER_TEST} AgainstGcov AREAS long)
+add_area_test(NAME plain.rewriter_awks COMMAND ${REWRITER_TEST} OtherAwks AREAS long)
 test_program(function-diff-tests raft-core function_diff_test.cpp
-  ../../../code/tools/cli/mine/function_diff.cpp ../../../code/tools/cli/mine/source_statements.cpp AREAS mine)
-add_area_test(NAME plain.function_diff COMMAND function-diff-tests --gtest_brief=1 AREAS mine)
-add_area_test(NAME plain.fuzzer
-  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/fuzzer_test.py -v AREAS plain-short)
+  ../../../code/tools/cli/mine/function_diff.cpp
+  ../../../code/tools/cli/mine/source_statements.cpp AREAS long)
+add_area_test(NAME plain.function_diff COMMAND function-diff-tests --gtest_brief=1 AREAS long)
+add_test(NAME plain.fuzzer
+  COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/fuzzer_test.py -v)
 
 # Readers compile these with one g++ command. The targets put them in front of the linter.
 add_library(plain-print-recording OBJECT EXCLUDE_FROM_ALL rewriter/print_recording.cpp)

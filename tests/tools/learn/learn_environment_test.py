@@ -29,22 +29,21 @@ dependencies:
   - coreutils  # [osx]
 """
 AREAS = """
-[default]
+[kinds.default]
 description = "passes"
 needs = ["book", "service"]
-command = ["true"]
 
-[sanitized]
+[kinds.sanitized]
 description = "needs Debian's clang"
-rotation = 1
 needs = ["clang"]
-command = ["true"]
+skip_without = ["clang"]
 
-[lint]
+[kinds.lint]
 description = "needs Debian's linters"
-rotation = 1
 needs = ["linters"]
-command = ["true"]
+skip_without = ["linters"]
+
+[folders]
 """
 
 # The same scripts are the system's tools and, when the fake conda copies them, the environment's.
@@ -64,6 +63,10 @@ BUILD_TOOLS = {
           -dump*) case $0 in "$SYSTEM"/*) echo "${SYSTEM_GCC:-12.2.0}" ;; *) echo 15.1.0 ;; esac ;;
           -std=*) cp "$FAKES/program" "$4" ;;
         esac""",
+    "ctest": """
+        while [ "$1" != --output-junit ]; do shift; done
+        echo "<testsuite><testcase name='passes' status='run'/></testsuite>" >"$2"
+        """,
     **dict.fromkeys(("ninja", "esbuild", "npm", "zig", "doxygen", "dot", "sphinx-build"), ""),
 }
 # Like micromamba, it ignores CONDA_REGISTER_ENVS.
@@ -95,7 +98,7 @@ class Checkout(unittest.TestCase):
         shutil.copy(ROOT / "learn", self.root)
         shutil.copy(ROOT / "code/chapter_versions.txt", self.root / "code")
         self.write("environment.yml", ENVIRONMENT_YML)
-        self.write("tests/repository/runner/tiers.toml", AREAS)
+        self.write("tests/repository/runner/areas.toml", AREAS)
         self.write("chapters/06-cluster/demo.cpp")
         self.write("exercises/tutor/main.py", "import sys; print(sys.executable)")
         packages = (ROOT / "code/tools/learn/packages.sh").read_text(encoding="utf-8")

@@ -50,6 +50,17 @@ TOOLS = {
              cp raft-for-tests "$4" ;;
           *) [ ! -e bare ] ;;
         esac""",
+    # Each area has one test, which runs the file AREA-test if that exists.
+    "ctest": """
+        while [ "$1" != --output-junit ]; do
+          [ "$1" != -L ] || name=$(echo "$2" | tr -d '^()$')
+          shift
+        done
+        status=run output=
+        [ ! -e "$name-test" ] || output=$(sh "$name-test") || status=fail
+        echo "<testsuite><testcase name='$name' status='$status'>" \\
+          "<system-out>$output</system-out></testcase></testsuite>" >"$2"
+        """,
     "apt-get": '[ ! -e offline ]',
     "dpkg": '[ "$1" != -x ] || { mkdir -p "$3/usr/bin"; cp tools/sudo "$3/usr/bin/etcd"; }',
     "sudo": '[ "$1" != -n ] || shift; exec "$@"',
@@ -57,26 +68,29 @@ TOOLS = {
 }
 
 AREAS = """
-[default]
+[kinds.default]
 description = "the quick tests"
 documents = ["book"]
-command = ["sh", "-c", "echo 'skipped: no disk'"]
 
-[unbuilt]
+[folders.unbuilt]
 description = "its build can fail"
-targets = ["book"]
-command = ["touch", "unbuilt-ran"]
 
-[failing]
+[folders.failing]
 description = "always fails"
-rotation = 2
-command = ["false"]
 
-[pages]
+[folders.pages]
 description = "needs a browser and etcd"
-ci = true
 needs = ["browser", "etcd", "service"]
-command = ["true"]
+paths = ["*"]
+
+[kinds.lint]
+description = "runs in the background"
+"""
+
+SHARES = """
+quick = {kinds = ["quick"], folders = ["pages"]}
+passes = {kinds = ["long"], folders = ["unbuilt"]}
+fails = {kinds = ["long"], folders = ["failing"]}
 """
 
 
@@ -92,7 +106,10 @@ class SmallHouse(unittest.TestCase):
         shutil.copy(LEARN.parent / "code/chapter_versions.txt", self.root / "code")
         shutil.copytree(LEARN.parent / "tests/repository/runner",
                         self.root / "tests/repository/runner")
-        (self.root / "tests/repository/runner/tiers.toml").write_text(AREAS, encoding="utf-8")
+        (self.root / "tests/repository/runner/areas.toml").write_text(AREAS, encoding="utf-8")
+        (self.root / "tests/repository/runner/shares.toml").write_text(SHARES, encoding="utf-8")
+        self.script(self.root / "default-test", "echo 'skipped: no disk'")
+        self.script(self.root / "failing-test", "exit 1")
         for chapter in ("02-election", "06-cluster", "11-store"):
             (self.root / "chapters" / chapter).mkdir(parents=True)
             (self.root / "chapters" / chapter / "demo.cpp").touch()
@@ -287,7 +304,7 @@ class SmallHouse(unittest.TestCase):
 
     def test_setup_builds_nothing_and_leaves_nothing_to_install(self):
         self.tutor()
-        shutil.copy(LEARN.parent / "tests/repository/runner/tiers.toml",
+        shutil.copy(LEARN.parent / "tests/repository/runner/areas.toml",
                     self.root / "tests/repository/runner")
         # Only the packages that this test installs count.
         self.patch("packages.sh", 'probe_succeeds "$', 'false "$')
@@ -715,7 +732,13 @@ class SmallHouse(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
 
     def test_an_area_whose_build_fails_does_not_run_its_old_programs(self):
-        (self.root / "broken").touch()
+        self.script(self.root / "build/test-programs.txt", "old-program unbuilt quick")
+        self.script(self.root / "unbuilt-test", "touch unbuilt-ran")
+        (self.root / "tools/cmake").rename(self.root / "tools/working-cmake")
+        self.script(self.root / "tools/cmake", """
+            case "$*" in *old-program) touch broken ;; *) rm -f broken ;; esac
+            exec working-cmake "$@"
+            """)
         done = self.learn("test", "unbuilt", "pages")
         self.assertEqual(done.stdout.splitlines()[-1], "1 passed, 2 failed, 0 skipped")
         self.assertIn("log.h:7: error: [31moh", done.stdout)
@@ -729,19 +752,14 @@ class SmallHouse(unittest.TestCase):
         self.assertEqual(self.calls(), "")
 
     def test_changed_prints_and_runs_the_areas_of_the_changed_files(self):
-        (self.root / "a b.md").touch()
-        self.script(self.root / "tools/false", "printenv RAFT_CHANGED_PAGES; exit 1")
-        (self.root / "tests/repository/runner/changes.toml").write_text(
-            '[[row]]\npaths = ["*"]\nareas = ["failing", "pages"]\nalone = true', encoding="utf-8")
         for git, last_lines, code in (
-                ('[ "$1" != diff ] || printf "a b.md\\0"',
-                 r"(?s)a b.md.*\nAreas: failing pages\n.*\n1 passed, 1 failed, 0 skipped\n\Z", 1),
+                ('[ "$1" != diff ] || printf "code/failing/a b\\0"',
+                 r"(?s)a b\nRunning: default failing pages lint\n.*\n3 passed, 1 failed, 1 s", 1),
                 ("true", r"\ANo file differs from main[^\n]*\n\Z", 0), ("exit 1", r"\A\Z", 2)):
             self.script(self.root / "tools/git", git)
             done = self.learn("test", "changed", "main")
             self.assertRegex(done.stdout, last_lines)
             self.assertEqual(done.returncode, code, done.stderr)
-        self.assertEqual((self.root / "build/logs/run-failing.log").read_bytes(), b"a b.md\n")
 
     def test_test_fetches_what_drives_the_browser(self):
         (self.root / "tests/web/browser").mkdir(parents=True)
@@ -760,47 +778,33 @@ class SmallHouse(unittest.TestCase):
 
     def test_ci_runs_its_areas_after_a_failure_and_fails_on_a_skip(self):
         shutil.copytree(LEARN.parent / ".ci", self.root / ".ci")
-        table = self.root / "tests/repository/runner/tiers.toml"
-        for script, total, code in (("echo 'skipped: no disk'", "2 passed, 0 failed, 1 skipped", 1),
-                                    ("false", "2 passed, 1 failed, 0 skipped", 1),
-                                    ("true", "3 passed, 0 failed, 0 skipped", 0)):
-            table.write_text(AREAS.replace("echo 'skipped: no disk'", script), encoding="utf-8")
-            done = self.learn("1", typed=".ci/run")
+        for script, total, code in (("echo 'skipped: no disk'", "4 passed, 0 failed, 1 skipped", 1),
+                                    ("false", "4 passed, 1 failed, 0 skipped", 1),
+                                    ("true", "5 passed, 0 failed, 0 skipped", 0)):
+            self.script(self.root / "default-test", script)
+            done = self.learn("passes", typed=".ci/run")
             self.assertEqual((done.stdout.splitlines()[-1], done.returncode), (total, code))
 
-    def test_ci_runs_a_background_area_beside_the_others_and_reports_its_failure(self):
+    def test_ci_runs_the_linters_beside_the_other_tests_and_reports_their_failure(self):
         shutil.copytree(LEARN.parent / ".ci", self.root / ".ci")
-        os.mkfifo(self.root / "pipe")  # opening it blocks until both areas run
-        (self.root / "tests/repository/runner/tiers.toml").write_text("""
-            [default]
-            description = "passes"
-            command = ["true"]
-            [writer]
-            description = "waits for the reader"
-            rotation = 1
-            command = ["timeout", "60", "sh", "-c", "echo hello >pipe"]
-            [reader]
-            description = "waits for the writer, then fails late"
-            rotation = 1
-            background = true
-            command = ["timeout", "60", "sh", "-c", "echo $(cat pipe) at $(nice); sleep 2; false"]
-            """, encoding="utf-8")
-        done = self.learn("1", typed=".ci/run")
+        os.mkfifo(self.root / "pipe")  # opening it blocks until both tests run
+        self.script(self.root / "default-test", "true")
+        self.script(self.root / "pages-test", "timeout 60 sh -c 'echo hello >pipe'")
+        self.script(self.root / "lint-test", "echo $(timeout 60 cat pipe) at $(nice); sleep 2; false")
+        done = self.learn("passes", typed=".ci/run")
         self.assertIn("hello at 19", done.stdout)
         self.assertEqual((done.stdout.splitlines()[-1], done.returncode),
-                         ("2 passed, 1 failed, 0 skipped", 1))
+                         ("4 passed, 1 failed, 0 skipped", 1))
 
-    def test_the_commit_chooses_the_group_that_ci_runs(self):
+    def test_the_commit_chooses_the_share_that_ci_runs(self):
         shutil.copytree(LEARN.parent / ".ci", self.root / ".ci")
-        (self.root / "tests/repository/runner/changes.toml").write_text(
-            '[[row]]\npaths = ["*"]\nareas = []\nalone = true', encoding="utf-8")
-        for commit, total in (("a0", "2 passed, 0 failed"), ("a1", "2 passed, 1 failed")):
+        for commit, total in (("a0", "4 passed, 0 failed"), ("a1", "3 passed, 1 failed")):
             self.script(self.root / "tools/git", f"echo {commit}")
             self.assertIn(total, self.learn(typed=".ci/run").stdout.splitlines()[-1])
         self.script(self.root / "tools/git", "exit 128")
         done = self.learn(typed=".ci/run")
         self.assertEqual(done.returncode, 2)
-        self.assertIn(".ci/run 1", done.stderr)
+        self.assertIn(".ci/run simulations", done.stderr)
 
     def coverage_tools(self, ctest):
         self.script(self.root / "tools/ctest", ctest)

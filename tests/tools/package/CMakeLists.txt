@@ -1,6 +1,8 @@
 # The libraries from outside: a project of its own (outside/) finds them installed, or takes this one
 # in as a folder, and leads three servers.
 directory_areas(package)
+tests_use(raft-core raft-server raft-store raft-net raft-simulation raft-tools raft-bugs
+  raft-program raft-member-sim raftd AREAS package)
 set(PREFIX ${CMAKE_CURRENT_BINARY_DIR}/prefix)
 add_test(NAME package.install COMMAND sh -c "rm -rf '${PREFIX}' &&
   '${CMAKE_COMMAND}' --install '${PROJECT_BINARY_DIR}' --component library --prefix '${PREFIX}'")
@@ -32,7 +34,7 @@ add_test_unless("${missing}" package.headers
 set_tests_properties(package.headers PROPERTIES FIXTURES_REQUIRED installed-package
   ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};RAFT_PREFIX=${PREFIX}")
 add_test_unless("${missing}" package.net_only
-  ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/net_only_test.py -v AREAS default package)
+  ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/net_only_test.py -v AREAS default)
 set_tests_properties(package.net_only PROPERTIES
   ENVIRONMENT "CMAKE=${CMAKE_COMMAND};CXX=${CMAKE_CXX_COMPILER}")
 
@@ -50,6 +52,7 @@ set_tests_properties(package.another_boost PROPERTIES FIXTURES_REQUIRED installe
 if(TARGET raft-net)
   add_executable(counter ${PROJECT_SOURCE_DIR}/examples/counter/counter.cpp)
   target_link_libraries(counter PRIVATE raft::net)
+  set_target_properties(counter PROPERTIES AREAS default)
 endif()
 
 # The Debian packages, unpacked without root privileges. tests/tools/portability/packages.sh installs them.

@@ -1,4 +1,5 @@
 # The drawings' modules, in node's own test runner: against traces that the program records.
+directory_areas(default)
 set(reason "")
 if(NOT ESBUILD)
   set(reason "raft was built without the HTML player, because esbuild is not installed")

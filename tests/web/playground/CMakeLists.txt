@@ -1,4 +1,5 @@
 # The module from JavaScript, and the JavaScript that leads it: where the module can be made.
+directory_areas(default)
 if(RAFT_PLAYGROUND)
   set(reason "")
   if(NOT TARGET playground)
@@ -10,11 +11,11 @@ if(RAFT_PLAYGROUND)
     add_node_test("${reason}" playground.${name} ${test})
     set_tests_properties(playground.${name} PROPERTIES ENVIRONMENT "RAFT_BUILD=${CMAKE_BINARY_DIR}")
   endforeach()
-  label_test(playground.equality unit)
+  label_test(playground.equality quick)
   foreach(half even odd)
     set(name playground.every_node_${half})
     add_node_test("${reason}" ${name} ${CMAKE_CURRENT_SOURCE_DIR}/equality.test.mjs
-      AREAS playground)
+      AREAS long)
     set_tests_properties(${name} PROPERTIES
       ENVIRONMENT "RAFT_BUILD=${CMAKE_BINARY_DIR};RAFT_EVERY_NODE=${half}" TIMEOUT 3600)
   endforeach()

@@ -91,7 +91,7 @@ describe('The module and the program', () => {
     }
   });
 
-  // This takes minutes, so only `./learn test playground` asks for it, in two parallel halves.
+  // This takes minutes, so only `./learn test web long` asks for it, in two parallel halves.
   const half = ['even', 'odd'].indexOf(process.env.RAFT_EVERY_NODE);
   if (half >= 0) {
     it('run every scenario alike on every node and without each rule', () => {

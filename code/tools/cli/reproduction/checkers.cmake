@@ -30,7 +30,7 @@ function(reproduction_checker folder)
   optimise(-O0 ${name}-bug)
 
   add_executable(${name} EXCLUDE_FROM_ALL $<TARGET_OBJECTS:raft-reproduction>)
-  set_target_properties(${name} PROPERTIES AREAS solutions)
+  set_target_properties(${name} PROPERTIES AREAS exercises)
   target_link_libraries(${name} PRIVATE ${SIMULATOR} raft-scenario raft-sheets raft-exercise-main
     ${name}-bug)
 endfunction()

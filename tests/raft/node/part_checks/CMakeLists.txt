@@ -1,5 +1,5 @@
 # Parts with one slip each. The compiler must refuse every one, and say why in our words.
-directory_areas(headers)
+directory_areas(long)
 function(slip name sentence)
   add_test(NAME node.part_checks.${name}
     COMMAND ${CMAKE_CXX_COMPILER} -std=c++23 -fsyntax-only -I ${PROJECT_SOURCE_DIR}/code

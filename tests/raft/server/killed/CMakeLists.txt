@@ -1,11 +1,10 @@
 # Three servers on real files, killed again and again. `build/bin/killed --kills 1000` is the long
 # form; see docs/contributing.md.
-directory_areas(server)
+directory_areas(long)
 add_executable(killed main.cpp mortal_disk.cpp process.cpp)
 target_include_directories(killed PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(killed PRIVATE raft-server)
 optimise(-Og killed)
-set_target_properties(killed PROPERTIES AREAS server)
 add_test(NAME server.killed_50_times COMMAND killed --kills 50)
 # What each way of dying can see: a power failure takes from servers that sync no batch what they
 # have promised; `_exit` takes nothing.

@@ -1,0 +1,6 @@
+add_test(NAME fails.exit_code COMMAND sh -c "echo 'error: wrong answer'; false")
+add_test(NAME fails.with_a_skip COMMAND sh -c "echo 'skipped: one part'; false")
+add_test(NAME fails.missing_program COMMAND ${PROJECT_BINARY_DIR}/no-such-program)
+add_test(NAME fails.after_its_fixture COMMAND true)
+set_tests_properties(fails.exit_code PROPERTIES FIXTURES_SETUP fixture)
+set_tests_properties(fails.after_its_fixture PROPERTIES FIXTURES_REQUIRED fixture)
