@@ -79,8 +79,7 @@ class RealTables(unittest.TestCase):
             return {(kind, folder) for each in TABLE.select(words) if each.preset == "asan"
                     for kind in each.kinds for folder in each.folders}
 
-        shared = cells(*(SHARE + name for name in TABLE.shares))
-        self.assertEqual(cells("sanitizers") - shared, {("long", "fuzz")})  # which has no test
+        self.assertEqual(cells("sanitizers"), cells(*(SHARE + name for name in TABLE.shares)))
 
 
 if __name__ == "__main__":

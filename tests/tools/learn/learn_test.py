@@ -790,7 +790,8 @@ class SmallHouse(unittest.TestCase):
         os.mkfifo(self.root / "pipe")  # opening it blocks until both tests run
         self.script(self.root / "default-test", "true")
         self.script(self.root / "pages-test", "timeout 60 sh -c 'echo hello >pipe'")
-        self.script(self.root / "lint-test", "echo $(timeout 60 cat pipe) at $(nice); sleep 2; false")
+        self.script(self.root / "lint-test",
+                    "echo $(timeout 60 cat pipe) at $(nice); sleep 2; false")
         done = self.learn("passes", typed=".ci/run")
         self.assertIn("hello at 19", done.stdout)
         self.assertEqual((done.stdout.splitlines()[-1], done.returncode),
