@@ -8,6 +8,7 @@ packages_for_need() { # packages_for_need NEED: prints entries as in packages.sh
     clang) entries=("${SANITIZER_PACKAGES[@]}") ;;
     service) entries=("${RAFTD_PACKAGES[@]}" "${RAFTD_TEST_PACKAGES[@]}") ;;
     openssl) entries=('libssl-dev:<openssl/evp.h>' openssl:openssl) ;;
+    boost) entries=('libboost-dev:<boost/asio.hpp>') ;;
     load) entries=("${LOAD_GENERATOR_PACKAGES[@]}") ;;
     libraft) entries=("${LIBRARY_BENCH_PACKAGES[@]}") ;;
     playground) entries=("${PLAYGROUND_PACKAGES[@]/%/?}") ;;

@@ -35,6 +35,7 @@ class Arguments(unittest.TestCase):
         self.assertEqual(selected("--all", "raft"), selected("--all"))
 
     def test_only_what_the_selection_needs_is_installed(self) -> None:
+        self.assertEqual(needs("raft", "analysis", "sim"), {"boost", "openssl"})
         self.assertEqual(needs("raftd"), {"service", "etcd"})
         self.assertNotIn("kubernetes", needs("raftd", "long", "sanitizers"))
         self.assertNotIn("java", needs("exercises", SHARE + "quick"))
