@@ -20,6 +20,8 @@ STAGE = ["storage", "linearizability", "simulation", "plain_host", "scenario", "
          "campaign"]
 # Each folder is compiled as one file, apart from these, whose own names would clash.
 BY_THEMSELVES = {"window_svg.cpp", "liveness_demand.cpp"}
+# These fuzz for minutes in an unoptimized program, and would do so again for each mutant.
+TOO_SLOW = "Bugs/ACampaign.*:DynamicNode.*"
 
 MEMORY = 4 << 30  # a mutant may append for ever
 
@@ -115,7 +117,7 @@ class Programs:
     def run(self, folder, number, limit):
         """(How it ended, how many seconds it took): "passed", "failed" or "hung"."""
         environment = {**os.environ, "RAFT_MUTANT": str(number), "GTEST_BRIEF": "1",
-                       "GTEST_FAIL_FAST": "1" if number else "0"}
+                       "GTEST_FAIL_FAST": "1" if number else "0", "GTEST_FILTER": f"-{TOO_SLOW}"}
         began = time.monotonic()
         process = subprocess.Popen([self.build / f"{folder}-tests"], env=environment,
                                    cwd=self.build, stdout=subprocess.DEVNULL,
