@@ -72,7 +72,7 @@ class Database(unittest.TestCase):
         for name in ("code/tools/cli", "fakes", "scratch"):
             (self.root / name).mkdir(parents=True)
         shutil.copy(ROOT / "learn", self.root)
-        for name in ("learn", "plain", "chapter_versions.txt", "tools/cli/plain_files.sh"):
+        for name in ("tools/learn", "plain", "chapter_versions.txt", "tools/cli/plain_files.sh"):
             (self.root / "code" / name).symlink_to(ROOT / "code" / name)
         self.port = free_ports()
         script = Path(shutil.copy(ROOT / "code/tools/cli/database.sh",
