@@ -53,7 +53,7 @@ OLD = {
 CLEAN = {
     "code/clean.cpp": '#include "old.h"\n\nint answer() { return ANSWER + first(nullptr); }\n',
     "code/same_name.cpp": "int answer() { return 0; }\n",
-    "tests/old.h": '#pragma once\n#include "raft/old.h"\n',
+    "tests/old.h": '#pragma once\n#include "../code/old.h"\n',
     "tools/clean.py": "import old\n\nFOUR: int = old.twice(2)\n",
     "tools/clean.sh": "#!/bin/sh\n. ./old.sh\n",
     "code/clean.js": "import { count } from './old.js';\n\nexport const next = count + 1;\n",
