@@ -44,10 +44,13 @@ std::string escaped_lines(std::string_view text) {
   return escaped;
 }
 
-std::string describe_exit(int status) {
+int fatal_signal(int status) {
   constexpr int shell_signal_base = 128;  // a shell reports its child's signal as an exit code
-  const int signal =
-      WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status) - shell_signal_base;
+  return WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status) - shell_signal_base;
+}
+
+std::string describe_exit(int status) {
+  const int signal = fatal_signal(status);
   static const std::map<int, std::string_view> names = {
       {SIGABRT, "ABRT"}, {SIGALRM, "ALRM"}, {SIGBUS, "BUS"},   {SIGFPE, "FPE"},   {SIGHUP, "HUP"},
       {SIGILL, "ILL"},   {SIGINT, "INT"},   {SIGKILL, "KILL"}, {SIGPIPE, "PIPE"}, {SIGQUIT, "QUIT"},
@@ -172,6 +175,11 @@ void LinePipe::fail_on_exit() {
   int status = 0;
   if (::read(child_.status(), &status, sizeof status) != sizeof status) {
     fail("The process that runs your program could not start, or was killed.");
+  }
+  // An endless loop can reach the grader's limit on CPU time just before the one on a reply.
+  if (fatal_signal(status) == SIGXCPU) {
+    fail("Your program exceeded its limit of CPU time. Look for an endless loop.", "",
+         /*hung=*/true);
   }
   constexpr int not_executable = 126, not_found = 127;
   const int code = WIFEXITED(status) && previous_input_.empty() ? WEXITSTATUS(status) : 0;
