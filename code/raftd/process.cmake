@@ -80,7 +80,6 @@ endforeach()
 
 add_executable(raftd app/main.cpp)
 target_link_libraries(raftd PRIVATE raft-service absl::synchronization)
-target_compile_options(raftd PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-cpp>) # as raft-protocol
 option(RAFT_GRPC_HEADER_GUARD "Limit the size of headers by wrapping two functions of gRPC 1.51" ON)
 if(RAFT_GRPC_HEADER_GUARD AND gRPC_VERSION MATCHES "^1[.]51[.]")
   target_sources(raftd PRIVATE listener/header_guard.cpp)

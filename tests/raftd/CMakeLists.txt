@@ -6,7 +6,6 @@ if(TARGET raft-service)
   # Only the headers: gRPC's compiler options would invalidate the precompiled header.
   target_include_directories(service-tests SYSTEM PRIVATE
     $<TARGET_PROPERTY:raft-protocol,INTERFACE_INCLUDE_DIRECTORIES>)
-  target_compile_options(service-tests PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-cpp>) # as raft-protocol
 endif()
 tests_use(raftd AREAS quick long integration bench tsan)
 tests_use(raft-program AREAS long)

@@ -15,5 +15,3 @@ optimise(-O1 raft-protocol)
 # The files of the messages all have the same names for their tables; those of the services do not.
 list(TRANSFORM PROTOCOLS REPLACE ".*/(.*)[.]proto" "${GENERATED}/\\1.pb.cc" OUTPUT_VARIABLE MESSAGES)
 compile_alone(${MESSAGES})
-# Debian's Abseil includes <ciso646>, which has a #warning in libstdc++.
-target_compile_options(raft-protocol PUBLIC $<$<CXX_COMPILER_ID:GNU>:-Wno-cpp>)

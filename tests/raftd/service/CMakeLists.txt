@@ -14,7 +14,6 @@ elseif(TARGET raftd)
   add_subdirectory(load)
   if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")
     add_library(grpc-annotations OBJECT tsan/grpc_annotations.cpp)
-    target_compile_options(grpc-annotations PRIVATE -Wno-cpp) # as raft-protocol
     target_link_libraries(raftd PRIVATE grpc-annotations ${CMAKE_DL_LIBS})
   endif()
 else()
