@@ -68,9 +68,6 @@ std::expected<WebTokens, std::string> WebTokens::from(std::string_view options) 
     return std::unexpected("jwt needs pub-key, priv-key or both");
   }
   if (const auto loaded = made.load(); !loaded) return std::unexpected(loaded.error());
-  if (const auto kept = check_private(made.private_file_); !kept) {
-    return std::unexpected(kept.error());
-  }
   return made;
 }
 
@@ -114,6 +111,7 @@ std::expected<void, std::string> WebTokens::load() {
   if (!private_file_.empty()) {
     const auto read = SigningKey::read_private(private_file_, *method_);
     if (!read) return std::unexpected(read.error());
+    if (auto kept = check_private(private_file_); !kept) return kept;
     private_key_ = *read;
     keys.push_back(*read);
   }

@@ -83,7 +83,8 @@ Done download(const Endpoint& endpoint, const Login& login, const std::string& f
   const auto trouble = [&](const char* what) {
     return std::unexpected(fmt::format("cannot {} {}: {}", what, file, std::strerror(errno)));
   };
-  const storage::Descriptor out(::open(file.c_str(), O_WRONLY | O_CREAT | O_TRUNC, 0600));
+  ::unlink(file.c_str());  // an existing file would keep its owner and its mode
+  const storage::Descriptor out(::open(file.c_str(), O_WRONLY | O_CREAT | O_EXCL, 0600));
   if (!out.open()) return trouble("write to");
   grpc::ClientContext context;
   if (!token->empty()) context.AddMetadata("token", *token);

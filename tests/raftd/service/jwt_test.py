@@ -166,6 +166,19 @@ class JsonWebTokens(unittest.TestCase):
             self.assertTrue(self.accepts(self.issue("ed", "EdDSA", jti=str(number))))
         self.assertEqual(self.member.log().count("keeping the previous JWT keys"), 1)
 
+    def test_a_new_private_key_is_used_only_once_other_users_cannot_read_it(self):
+        key = self.folder / "signing-key"
+        key.write_bytes(self.read("ca"))
+        key.chmod(0o600)
+        self.start("sign-method=ES256,priv-key=signing-key")
+        key.write_bytes(self.read("p256"))
+        key.chmod(0o644)
+        self.assertFalse(self.accepts(self.issue("p256", "ES256")))
+        self.assertTrue(self.accepts(self.issue("ca", "ES256")))
+        self.assertIn("all users can read or write the private key", self.member.log())
+        key.chmod(0o600)
+        self.assertTrue(self.accepts(self.issue("p256", "ES256")))
+
     def test_unusable_keys_are_rejected_at_startup(self):
         for options, message in (
                 ("HS256,priv-key=short-secret", "has 31 bytes, but HS256 needs a secret of"),

@@ -88,6 +88,13 @@ class OneMember(Commands):
             self.assertEqual(done.returncode, -signal.SIGKILL)
             self.assertEqual([path.name for path in self.folder.glob("backup*")], [file])
 
+    def test_a_backup_is_private_even_if_an_unfinished_file_was_not(self):
+        unfinished = self.folder / "backup.part"
+        unfinished.write_bytes(b"left by another program")
+        unfinished.chmod(0o644)
+        self.assert_succeeds(self.snapshot(*self.save))
+        self.assertEqual((self.folder / "backup").stat().st_mode & 0o777, 0o600)
+
     def test_a_bumped_revision_makes_watchers_reload(self):
         self.assert_succeeds(self.snapshot(*self.save))
         saved = self.client.call("Range", **ALL_KEYS)
