@@ -69,8 +69,8 @@ SIGINT or SIGTERM stops a member cleanly. A leader first transfers leadership.
 Exit status:
   0  The member stopped cleanly.
   1  The member failed. A restart may help.
-  2  A restart will not help: the options are invalid, the member has lost its
-     data directory, or it was removed from the cluster.
+  2  A restart will not help: the options are invalid, the member was removed
+     from the cluster, or it lost its data directory and has the state 'new'.
 )";
 
 std::string option_usage(const OptionSpec& option) {

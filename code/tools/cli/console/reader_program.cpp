@@ -62,12 +62,13 @@ std::expected<void, std::string> use_reader_program(const NodeType& node) {
   const auto& program = reader_program();
   if (!program || runs_reader_program(node)) return {};
   if (!node.bug.empty()) {
-    return std::unexpected("--bug runs the book's library; remove either --bug or --mine");
+    return std::unexpected("--bug runs the book's code; remove either --bug or --mine");
   }
   const auto position = std::ranges::find(plain_nodes, node.name) - plain_nodes.begin();
   const unsigned chapter = first_plain_chapter + static_cast<unsigned>(position);
   if (chapter > last_plain_chapter) {
-    const char* what = node.name == "plain-before-no-op" ? "draft of chapter 4" : "library";
+    const char* what = node.name.starts_with("naive-") ? "naive protocol" : "library";
+    if (node.name == "plain-before-no-op") what = "draft of chapter 4";
     return std::unexpected(
         fmt::format("node '{}' is the book's {}, which your code cannot replace.\n"
                     "Leave out --mine, or try your code in its place with --node {}.",
