@@ -18,8 +18,8 @@ FIXTURES = Path(__file__).resolve().parent / "rewriter"
 CODE = FIXTURES.parents[3] / "code"
 STYLES = (FIXTURES / "styles.txt").read_text(encoding="utf-8")
 RECORDER = [FIXTURES / "print_recording.cpp", "analysis/trace/code_path.cpp",
-            "analysis/rendering/code_listing.cpp", "analysis/text/lines.cpp",
-            "analysis/text/readable.cpp"]
+            "analysis/rendering/code_listing.cpp", "analysis/rendering/library_listing.cpp",
+            "analysis/text/lines.cpp", "analysis/text/readable.cpp"]
 MACROS = """#define BOTH a(); \\
   b()
 #define ALIAS BOTH
