@@ -64,7 +64,11 @@ void check_frame(std::string_view bytes) {
   check_raftd_frame(bytes);
   if (const auto frame = net::decode_replica_frame(bytes)) {
     const auto encode = [](const auto& alternative) { return net::encode(alternative); };
-    ensure(std::visit(encode, *frame) == bytes, "one encoding of a replica's frame");
+    // Release 0.8's backlog notice has no index, which decodes as 0.
+    using enum net::ResponseFrame::Outcome;
+    const bool lacks_index = bytes == encode(net::ResponseFrame{0, retry});
+    const std::string expected = lacks_index ? encode(net::BacklogNotice{}) : std::string(bytes);
+    ensure(std::visit(encode, *frame) == expected, "one encoding of a replica's frame");
   }
   if (const auto address = net::parse_address(bytes); address && !address->host.contains('[')) {
     ensure(net::parse_address(to_string(*address)) == address, "an address that survives printing");

@@ -9,6 +9,15 @@ constexpr std::uint8_t raft_tag = 0;
 constexpr std::uint8_t forward_tag = 1;
 constexpr std::uint8_t response_tag = 2;
 
+std::optional<BacklogNotice> decode_notice(const ResponseFrame& frame) {
+  using enum ResponseFrame::Outcome;
+  if (frame.outcome != retry && frame.outcome != applied) return std::nullopt;
+  if (frame.outcome == retry && frame.bytes.empty()) return BacklogNotice{};  // from release 0.8
+  if (frame.bytes.size() != sizeof(std::uint64_t)) return std::nullopt;
+  return BacklogNotice{.applied = {storage::Decoder(frame.bytes).u64()},
+                       .far_behind = frame.outcome == retry};
+}
+
 }  // namespace
 
 std::string encode(const RaftFrame& frame) {
@@ -59,8 +68,7 @@ std::optional<ReplicaFrame> decode_replica_frame(std::string_view bytes) {
     const ResponseFrame frame{in.u64(), ResponseFrame::Outcome{in.u8()}, in.rest()};
     if (in.failed() || frame.outcome > ResponseFrame::Outcome::retry) return std::nullopt;
     if (frame.id != 0) return frame;
-    return BacklogNotice{.applied = {storage::Decoder(frame.bytes).u64()},
-                         .far_behind = frame.outcome == ResponseFrame::Outcome::retry};
+    return decode_notice(frame);
   }
   return std::nullopt;
 }

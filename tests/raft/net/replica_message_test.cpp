@@ -1,0 +1,49 @@
+/// @file
+/// The bytes of a follower's backlog notice.
+
+#include "raft/net/replica_message.h"
+
+#include <gtest/gtest.h>
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+
+namespace raft::net::replica_message_test {
+namespace {
+
+using enum ResponseFrame::Outcome;
+
+std::optional<BacklogNotice> decode_notice(const std::string& bytes) {
+  return decode_replica_frame(bytes).transform(
+      [](const ReplicaFrame& frame) { return std::get<BacklogNotice>(frame); });
+}
+
+TEST(ABacklogNotice, survives_encoding) {
+  for (const bool far_behind : {false, true}) {
+    const auto notice = decode_notice(encode(BacklogNotice{{7}, far_behind}));
+    ASSERT_TRUE(notice);
+    EXPECT_EQ(notice->applied.value, 7U);
+    EXPECT_EQ(notice->far_behind, far_behind);
+  }
+}
+
+TEST(ABacklogNotice, has_no_index_in_version_1) {
+  const auto notice = decode_notice(encode(ResponseFrame{0, retry}));
+  ASSERT_TRUE(notice);
+  EXPECT_EQ(notice->applied.value, 0U);
+  EXPECT_TRUE(notice->far_behind);
+}
+
+TEST(ABacklogNotice, is_malformed_with_another_length_or_outcome) {
+  constexpr std::string_view index = "8 bytes.";
+  EXPECT_FALSE(decode_notice(encode(ResponseFrame{0, retry, "short"})));
+  EXPECT_FALSE(decode_notice(encode(ResponseFrame{0, retry, "more than 8 bytes"})));
+  EXPECT_FALSE(decode_notice(encode(ResponseFrame{0, applied})));
+  EXPECT_FALSE(decode_notice(encode(ResponseFrame{0, rejected, index})));
+  EXPECT_FALSE(decode_notice(encode(ResponseFrame{0, unknown, index})));
+}
+
+}  // namespace
+}  // namespace raft::net::replica_message_test
