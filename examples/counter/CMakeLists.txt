@@ -1,5 +1,6 @@
 cmake_minimum_required(VERSION 4.4)
 project(counter LANGUAGES CXX)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # there are none, and Clang would need clang-scan-deps
 
 set(RAFT_GIT_URL "" CACHE STRING "Raft's Git repository; empty: use the installed package")
 set(RAFT_GIT_TAG main CACHE STRING "The commit, tag or branch to fetch")

@@ -74,6 +74,7 @@ class AnotherBoost(HostTest):
 
 class Libcxx(HostTest):
     prefix: Path
+    options: list[str]
     programs: Path
 
     @classmethod
@@ -85,8 +86,12 @@ class Libcxx(HostTest):
         library = build(ROOT, "libcxx-library", "-DRAFT_NET_ONLY=ON", *options)
         cls.prefix = library / "prefix"
         cmake("--install", library, "--prefix", cls.prefix)
-        cls.programs = build(ROOT / "tests/tools/package/host", "libcxx-host", *options,
-                             f"-DCMAKE_PREFIX_PATH={cls.prefix}")
+        cls.options = [*options, f"-DCMAKE_PREFIX_PATH={cls.prefix}"]
+        cls.programs = build(ROOT / "tests/tools/package/host", "libcxx-host", *cls.options)
+
+    def test_the_example_builds(self) -> None:
+        folder = build(ROOT / "examples/counter", "libcxx-counter", *self.options)
+        self.assertTrue((folder / "counter").is_file())
 
     def test_callbacks_may_propose_while_the_replica_is_destroyed(self) -> None:
         for _ in range(3):

@@ -1,6 +1,7 @@
 # A project that uses Raft and knows nothing else of this one.
 cmake_minimum_required(VERSION 4.4)
 project(outside LANGUAGES CXX)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # there are none, and Clang would need clang-scan-deps
 enable_testing()
 
 set(RAFT_SOURCE "" CACHE PATH "Where Raft's sources are; empty: an installed Raft is looked for")
