@@ -6,10 +6,11 @@ import posixpath
 from docutils import nodes
 from sphinx import addnodes
 from sphinx.application import Sphinx
+from sphinx.util.matching import Matcher
 
 
 def unlink(app: Sphinx, doctree: nodes.document) -> None:
-    folder, omitted = posixpath.dirname(app.env.docname), set(app.config.exclude_patterns)
+    folder, is_excluded = posixpath.dirname(app.env.docname), Matcher(app.config.exclude_patterns)
     for link in list(doctree.findall(addnodes.pending_xref)):
         target = posixpath.join(folder, link["reftarget"].partition("#")[0])
         if link.get("refdomain") == "doc":  # later versions of MyST have already found the page
@@ -17,7 +18,8 @@ def unlink(app: Sphinx, doctree: nodes.document) -> None:
         path = posixpath.normpath(target).lstrip("/")
         is_outside = (app.env.docname.startswith("code/")
                       and path.removesuffix(".md") not in app.env.found_docs)
-        if link["reftype"] == "myst" and (is_outside or omitted & {path, posixpath.dirname(path)}):
+        is_omitted = is_excluded(path) or is_excluded(posixpath.dirname(path))
+        if link["reftype"] == "myst" and (is_outside or is_omitted):
             note = nodes.inline("", f" ({path})", classes=["directions"])
             link.replace_self(link.children + [note] * bool(app.config.volume))
 
