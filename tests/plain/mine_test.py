@@ -131,7 +131,7 @@ class OneChangedLine(MineTest):
 
         self.assertIn("needs chapter 5's program", self.mine("demo", "5", status=2))
         self.assertIn("written for chapter 2", self.mine("shell", "--node", "plain-election"))
-        self.assertIn("library", self.mine("run", "first-leader", status=2))
+        self.assertIn("library", self.mine("run", "back-up", status=2))
         self.assertIn("draft of chapter 4", self.mine("run", "figure-8-first-ending", status=2))
         self.assertIn("naive protocol", self.mine("shell", "--node", "naive-copy", status=2))
         self.assertIn("library", self.mine("shell", typed="node raft\n", status=2))
