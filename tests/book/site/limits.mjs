@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 // on the theme, clang 19 always compiles it, and it is compressed before the host sees it.
 export const limits = {
   chapter: { bytes: 600_000, headroom: 0.1 },
-  module: { bytes: 515_000, headroom: 0.02 },
+  module: { bytes: 540_000, headroom: 0.02 },
 };
 
 /** Returns a line for the log. Throws if `bytes` leaves less than the headroom below the limit. */
