@@ -14,8 +14,8 @@ function(bundle_runtime compiler usr)
     file(CHMOD "${directory}/${name}" PERMISSIONS OWNER_READ OWNER_WRITE)
   endforeach()
   # This also removes the compiler's own directory, which some compilers add to every program.
-  raft_escape_glob(bin "${usr}/bin")
-  file(GLOB programs "${bin}/*")
+  raft_escape_glob(escaped_bin "${usr}/bin")
+  file(GLOB programs "${escaped_bin}/*")
   execute_process(COMMAND patchelf --set-rpath [[$ORIGIN/../lib/raft-book]] ${programs}
     COMMAND_ERROR_IS_FATAL ANY)
 endfunction()
