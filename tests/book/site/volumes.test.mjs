@@ -109,6 +109,19 @@ for (const volume of volumes) {
     assert.deepEqual(listed.filter((id) => !inPdf.has(id)), []);
   });
 
+  test(`each reference into ${volume}.pdf cites the page of the heading`, { skip }, () => {
+    const pdf = readFileSync(join(build, `book/${volume}.pdf`), 'latin1');
+    const places = [...pdf.matchAll(/\/([^\s/]+) \[(\d+) 0 R \/XYZ \S+ (\S+)/g)]
+      .map(([, name, page, y]) => ({ name, page, y: Number(y) }));
+    const headings = places.filter(({ name }) => name === 'Dest'); // the outline's entries
+    const ids = new Set(all(printed(volume), /<section [^>]*id="([^"]+)"/g));
+    const sections = places.filter(({ name }) => ids.has(name));
+    const hasHeadingBelow = (section) =>
+      headings.some(({ page, y }) => page === section.page && y <= section.y + 5);
+    assert.ok(sections.length > 100, `only ${sections.length} sections`);
+    assert.deepEqual(sections.filter((section) => !hasHeadingBelow(section)), []);
+  });
+
   test(`each list in ${volume}.pdf fits its numbers`, { skip: missing || skip }, async () => {
     const page = await emptyPage();
     await page.emulateMedia({ media: 'print' });
