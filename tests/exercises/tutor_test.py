@@ -398,7 +398,7 @@ class InTheTerminal(unittest.TestCase):
         self.house.tutor("start", "7.8")
         mine = self.house.mine(name)
         for file, origin in (("storage.h", "storage"), ("server.cpp", "storage"),
-                             ("disk.h", "cluster"), ("raft.h", "membership")):
+                             ("disk.h", "cluster"), ("raft.h", "cluster")):
             self.assertEqual((mine / file).read_bytes(),
                              (ROOT / "code/plain" / origin / file).read_bytes())
         (mine / "storage.h").write_text("// edited\n", encoding="utf-8")
