@@ -7,8 +7,8 @@ chapter_test(reports reports_test.py -v)
 chapter_test(variation proof.py 2 --only backoff-by-default AREAS default)
 chapter_test(recovery proof.py 5 --only inherited-joint-never-left AREAS default)
 chapter_test(sample proof.py --sample 1 --seed 1)
-find_program(CHAPTER_PROOF_COMPILER NAMES clang++ g++) # clang takes half the time
+find_program(proof_compiler NAMES clang++-19 g++ NO_CACHE) # clang takes half the time
 foreach(chapter RANGE 2 13)
-  chapter_test(proof_${chapter} proof.py ${chapter} --compiler ${CHAPTER_PROOF_COMPILER}
+  chapter_test(proof_${chapter} proof.py ${chapter} --compiler ${proof_compiler}
     AREAS long)
 endforeach()

@@ -140,7 +140,7 @@ def main() -> None:
     slips.sort(key=lambda slip: digest(f"{options.seed} {slip.label}"))
     wanted = (UNTESTED, SURVIVED) if options.retry else (UNTESTED,)
     with tempfile.TemporaryDirectory() as directory:
-        experiment = Experiment(Judge(Path(directory), "clang++"), options.results)
+        experiment = Experiment(Judge(Path(directory), "clang++-19"), options.results)
         slips = [slip for slip in experiment.sample(slips, options.sample)
                  if re.search(options.only, slip.label)]
         waiting = [slip for slip in slips if experiment.outcomes[slip.label] in wanted]
