@@ -64,6 +64,16 @@ inBook('a group in the sidebar opens on a click, and on its own pages', 'docs/pr
     await page.locator('.current-page', { hasText: 'Recovery' }).waitFor();
   });
 
+inBook('the rows of an open group follow one another', 'docs/operations/recovery.html', laptop,
+  async (page) => {
+    const rows = await page.locator('.sidebar-tree .has-children a:visible').evaluateAll((links) =>
+      links.map((link) => ({ text: link.textContent, ...link.getBoundingClientRect().toJSON() })));
+    assert.ok(rows.some(({ text }) => text === 'Recovery'));
+    const misplaced = rows.slice(1)
+      .filter((row, above) => Math.abs(row.top - rows[above].bottom) > 1);
+    assert.deepEqual(misplaced.map(({ text }) => text), []);
+  });
+
 for (const width of [390, 1024]) {
   for (const [file, id] of [[chapters[1], 'heartbeats'], [chapters[3], 'listing-4-2'],
     ['docs/glossary.html', 'term-leader'], ['docs/questions.html', 'can-followers-serve-reads']]) {
