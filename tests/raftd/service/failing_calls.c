@@ -86,6 +86,7 @@ static void find_path(const struct Call* call, const __u64* arguments, char* pat
   }
   if (name == NULL) name = "";
   ssize_t size = 0;
+  // NOLINTBEGIN(*.DeprecatedOrUnsafeBufferHandling): glibc has no snprintf_s
   if (*name != '/') {
     char link[32] = "/proc/self/cwd";
     const int base = call->target == PATH ? AT_FDCWD : (int)arguments[0];
@@ -94,6 +95,7 @@ static void find_path(const struct Call* call, const __u64* arguments, char* pat
     if (size < 0) size = 0;
   }
   snprintf(path + size, PATH_MAX - size, "%s%s", size > 0 && *name ? "/" : "", name);
+  // NOLINTEND(*.DeprecatedOrUnsafeBufferHandling)
 }
 
 static struct seccomp_notif_resp respond(const struct seccomp_notif* request) {
@@ -154,12 +156,20 @@ static int install_filter(void) {
                       &program);
 }
 
+static const char* required_variable(const char* name) {
+  const char* value = getenv(name);
+  if (value != NULL) return value;
+  // NOLINTNEXTLINE(*.DeprecatedOrUnsafeBufferHandling): glibc has no fprintf_s
+  fprintf(stderr, "failing_calls.c: %s is not set\n", name);
+  _exit(125);
+}
+
 // The supervisor starts before the filter, so that its own calls pass. It must take no signals.
 __attribute__((constructor)) static void start(void) {
-  folder = getenv("FAILING_CALLS_FOLDER");
-  fault = getenv("FAILING_CALLS_FAULT");
-  fault_at = strtol(getenv("FAILING_CALLS_AT"), NULL, 10);
-  record = open(getenv("FAILING_CALLS_RECORD"), O_WRONLY | O_CREAT | O_TRUNC, 0600);
+  folder = required_variable("FAILING_CALLS_FOLDER");
+  fault = required_variable("FAILING_CALLS_FAULT");
+  fault_at = strtol(required_variable("FAILING_CALLS_AT"), NULL, 10);
+  record = open(required_variable("FAILING_CALLS_RECORD"), O_WRONLY | O_CREAT | O_TRUNC, 0600);
   sem_init(&listener_ready, 0, 0);
   sigset_t all, before;
   sigfillset(&all);

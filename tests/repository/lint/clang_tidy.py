@@ -29,8 +29,9 @@ ENTRY_POINT = re.compile(rb"int (main|LLVMFuzzerTestOneInput)\(")
 COMPILE_ERROR = "[clang-diagnostic-error]"
 # With its default limit of 225,000 nodes per function, the analyzer takes minutes on one test file.
 ANALYZER_LIMIT = ("-Xclang", "-analyzer-config", "-Xclang", "max-nodes=10000")
-# The static analyzer takes as long as all the other checks, so it is a separate pass.
-ANALYZER_CHECKS = "--checks=-*,clang-analyzer-*"
+# The static analyzer takes as long as all the other checks, so it is a separate pass. Its
+# optional padding check is off, because it would order the fields of Raft by size, not by topic.
+ANALYZER_CHECKS = "--checks=-*,clang-analyzer-*,-clang-analyzer-optin.performance.Padding"
 OTHER_CHECKS = "--checks=-clang-analyzer-*"
 # A folder with this many new sources gets a unit of its own. Names clash between such folders, and
 # splitting one huge unit after each clash is slow.
