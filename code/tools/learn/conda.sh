@@ -15,15 +15,19 @@ explain_how_to_get_conda() {
     "Put it in a directory on your PATH, and run the same command again."
 }
 
-# conda_create PREFIX SPEC...: replaces the directory PREFIX. It runs in a subshell, which outlives
-# an interrupted phase long enough to clean up.
-conda_create() (
-  prefix=$1
-  program=$(find_conda) && rm -rf "$prefix" || exit 1
+conda_create() { # conda_create PREFIX SPEC...: replaces the directory PREFIX
+  find_conda >/dev/null && rm -rf "$1" && run_conda create "$@"
+}
+
+# run_conda create|install PREFIX SPEC...: runs in a subshell, which outlives an interrupted phase
+# long enough to clean up.
+run_conda() (
+  prefix=$2
+  program=$(find_conda) || exit 1
   trap 'unregister_prefix "$prefix"' EXIT
   trap 'exit 143' TERM
   XDG_CACHE_HOME=$CHECKOUT/build/cache CONDA_REGISTER_ENVS=false \
-    "$program" create --yes --prefix "$prefix" --override-channels --channel conda-forge "${@:2}"
+    "$program" "$1" --yes --prefix "$prefix" --override-channels --channel conda-forge "${@:3}"
 )
 
 # mamba and micromamba have no setting that keeps a prefix out of the user's list of environments.

@@ -5,7 +5,8 @@
 #                                  PREFIX/bin (default: /usr/local)
 #
 # It needs micromamba, mamba or conda, and Debian's libc6-dev and binutils. As root, it installs
-# those two. It replaces no command that it did not create.
+# those two. It replaces no command that it did not create. A later run updates the tools in place
+# if they are too old.
 #
 # Exit status: 0 done, 1 failed, 2 bad usage.
 set -euo pipefail
@@ -50,10 +51,17 @@ install_debian_packages() {
   DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends libc6-dev binutils
 }
 
+# Programs that were built earlier load their C++ runtime from this very path, so an environment is
+# updated in place. `install` changes nothing until it has downloaded every package.
+install_environment() { # install_environment DIRECTORY SPEC...
+  if [[ -d $1/lib ]]; then run_conda install "$@"; else conda_create "$@"; fi ||
+    fail "Cannot install ${*:2} in $1. Fix the error above, and run it again."
+}
+
 # The compiler links with its own directory, so Node.js's OpenSSL must be in another one.
 install_conda_packages() {
-  conda_create "$toolchain/gcc" "gxx_impl_linux-${HOSTTYPE/x86_64/64}=$MIN_GCC"
-  conda_create "$toolchain/tools" "cmake>=$MIN_CMAKE" "nodejs>=$MIN_NODE"
+  install_environment "$toolchain/gcc" "gxx_impl_linux-${HOSTTYPE/x86_64/64}=$MIN_GCC"
+  install_environment "$toolchain/tools" "cmake>=$MIN_CMAKE" "nodejs>=$MIN_NODE"
 }
 
 link_commands() {
@@ -69,7 +77,7 @@ link_commands() {
   for name in "${tools[@]}"; do ln -sf "$toolchain/tools/bin/$name" "$prefix/bin/"; done
 }
 
-CHECKOUT=$toolchain # conda_create keeps a cache below it
+CHECKOUT=$toolchain # run_conda keeps a cache below it
 umask 022
 check_system
 install_debian_packages

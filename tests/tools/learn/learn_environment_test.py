@@ -75,6 +75,7 @@ BUILD_TOOLS = {
 CONDA = """
     prefix=$4
     mkdir -p "$HOME/.conda" && echo "$prefix" >>"$HOME/.conda/environments.txt"
+    [ "$1" != create ] || rm -rf "$prefix"
     mkdir -p "$prefix/conda-meta" && cp -R "$FAKES/environment/." "$prefix"
     [ ! -e offline ] || { echo "error: download failed"; exit 1; }
     [ ! -e slow ] || { rm slow; sleep 60; }
@@ -452,14 +453,25 @@ class ToolchainScript(Checkout):
 
     def test_the_compiler_uses_debians_libraries_and_a_second_run_updates_it(self):
         write_script(self.top / "fakes/environment/bin/x86_64-conda-linux-gnu-g++", "")
-        for _ in range(2):
+        for verb in ("create", "install"):
             self.run_script(self.top / "local")
-            self.assertEqual(self.installed_specs(),
+            self.assertEqual(re.findall(rf" {verb} .* conda-forge (.*)", self.calls()),
                              ["gxx_impl_linux-64=16", "cmake>=4.4 nodejs>=26"])
         for name in ("g++", "cmake", "node"):
             subprocess.run([self.top / "local/bin" / name, "--version"], env=self.variables,
                            check=True, stdout=subprocess.DEVNULL)
         self.assertIn("-g++ --sysroot=/ --version\n", self.calls())
+
+    def test_a_second_run_deletes_no_runtime_even_if_the_download_fails(self):
+        self.run_script(self.top / "local")
+        runtimes = [self.top / "local/lib/raft-toolchain" / name / "lib/libstdc++.so.6"
+                    for name in ("gcc", "tools")]
+        for runtime in runtimes:
+            runtime.touch()
+        self.run_script(self.top / "local")
+        (self.top / "offline").touch()
+        self.assertIn("run it again", self.run_script(self.top / "local", code=1))
+        self.assertEqual([runtime.exists() for runtime in runtimes], [True, True])
 
     def test_it_rejects_a_bad_prefix_and_replaces_no_other_command(self):
         self.assertIn("absolute path", self.run_script("local", code=2))
