@@ -16,13 +16,13 @@ set(INPUT_SOURCES app/config_file.cpp app/plain_yaml.cpp base/duration.cpp
   base/log_line.cpp datadir/identity.cpp http/http_connection.cpp http/http_listener.cpp
   http/http_tls.cpp listener/acceptor.cpp listener/client_protocol.cpp
   http2/request_scanner.cpp http2/status_rewriter.cpp
-  peer/peer_protocol.cpp tls/caller_rules.cpp tls/certificate_names.cpp tls/tls_files.cpp
+  peer/peer_protocol.cpp tls/caller_rules.cpp tls/tls_files.cpp
   tls/tls_options.cpp tls/tls_versions.cpp
   tls/tls_context.cpp tls/tls_policy.cpp tls/tls_relay.cpp tls/tls_stream.cpp)
 list(APPEND INPUT_SOURCES base/log_outputs.cpp ${JWT_SOURCES} ${OPTION_SOURCES})
 if(NOT INPUT_MISSING)
   add_library(raft-input STATIC EXCLUDE_FROM_ALL ${INPUT_SOURCES})
-  target_link_libraries(raft-input PUBLIC raft-member fmt::fmt OpenSSL::SSL
+  target_link_libraries(raft-input PUBLIC raft-member raft-net fmt::fmt OpenSSL::SSL
     PRIVATE nlohmann_json::nlohmann_json Threads::Threads)
   target_compile_definitions(raft-input PRIVATE RAFT_VERSION="${PROJECT_VERSION}")
   target_link_libraries(raft-input PRIVATE ${YAML_CPP} ${JWT_LIBRARIES})

@@ -23,7 +23,6 @@ if(TARGET raft-input)
   if(JOSE AND JANSSON)
     fuzz(raft-input token)
   endif()
-  target_link_libraries(fuzz-peer PRIVATE raft-net)
 endif()
 # Of the service this one needs the messages and their translation. The rest would take minutes.
 if(TARGET raft-protocol)

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "raft/core/ensure.h"
-#include "raftd/tls/certificate_names.h"
+#include "raft/net/certificate_names.h"
 
 namespace {
 
@@ -33,7 +33,7 @@ bool may_match(const std::vector<std::string>& names, const std::string& host) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using raft::ensure;
-  using raft::service::is_named;
+  using raft::net::is_named;
   std::vector<std::string> lines(1);
   for (const char letter : std::string_view(reinterpret_cast<const char*>(data), size)) {
     letter == '\n' ? void(lines.emplace_back()) : lines.back().push_back(letter);

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "raftd/tls/certificate_names.h"
+#include "raft/net/certificate_names.h"
 
 namespace raft::service {
 
@@ -29,7 +29,7 @@ std::vector<std::string> dial_addresses(const std::vector<std::string>& urls, co
 bool certificate_covers(const net::Inbound& connection, const std::vector<std::string>& urls) {
   if (!connection.certificate_names) return true;
   return std::ranges::any_of(peer_addresses(urls), [&](const std::string& address) {
-    return is_named(*connection.certificate_names, address.substr(0, address.rfind(':')));
+    return net::is_named(*connection.certificate_names, address.substr(0, address.rfind(':')));
   });
 }
 

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "raft/net/address.h"
+#include "raft/net/certificate_names.h"
 #include "raftd/tls/caller_rules.h"
-#include "raftd/tls/certificate_names.h"
 
 namespace raft::service {
 namespace {
@@ -62,7 +62,7 @@ bool has_dns_names(X509& certificate) {
 bool names_server(X509& certificate, const std::string& host) {
   if (is_valid_for(certificate, host)) return true;
   return !net::is_ip_address(host) && !has_dns_names(certificate) &&
-         is_named({common_name_of(certificate)}, host);
+         net::is_named({common_name_of(certificate)}, host);
 }
 
 // Looks at a certificate whose signature is right.

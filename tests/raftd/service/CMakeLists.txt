@@ -1,7 +1,6 @@
 # The tests of the parsers that the fuzzers link. They build without gRPC.
 if(RAFT_FUZZ AND TARGET raft-input)
-  test_program(service-input-tests raft-input
-    certificate_names_test.cpp client_protocol_test.cpp http_listener_test.cpp)
+  test_program(service-input-tests raft-input client_protocol_test.cpp http_listener_test.cpp)
   add_test(NAME service.input COMMAND service-input-tests)
 elseif(RAFT_FUZZ)
   add_test_unless("libssl-dev, libboost-dev or libyaml-cpp-dev is not installed"
@@ -55,6 +54,7 @@ add_raftd_test(service.shutdown_locks shutdown_locks_test.py -v AREAS long)
 add_raftd_test(service.queues queue_test.py -v AREAS long tsan)
 # Backups, and what is left when a majority is lost.
 add_raftd_test(service.backups backup_test.py -v AREAS long tsan)
+add_raftd_test(service.current_backup current_backup_test.py -v AREAS long)
 add_raftd_test(service.compaction compaction_test.py -v AREAS long)
 add_raftd_test(service.restore restore_test.py -v AREAS long)
 add_raftd_test(service.revisions revision_test.py -v AREAS long)

@@ -1,4 +1,4 @@
-#include "raftd/tls/certificate_names.h"
+#include "raft/net/certificate_names.h"
 
 #include <arpa/inet.h>
 
@@ -6,7 +6,7 @@
 #include <array>
 #include <optional>
 
-namespace raft::service {
+namespace raft::net {
 namespace {
 
 // The same machine has one number, and several ways to write it. The short ones are the end of a
@@ -50,4 +50,4 @@ bool is_named(const std::vector<std::string>& names, std::string_view host) {
   });
 }
 
-}  // namespace raft::service
+}  // namespace raft::net

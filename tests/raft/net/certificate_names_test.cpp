@@ -1,8 +1,8 @@
-#include "raftd/tls/certificate_names.h"
+#include "raft/net/certificate_names.h"
 
 #include <gtest/gtest.h>
 
-namespace raft::service {
+namespace raft::net {
 namespace {
 
 TEST(ACertificate, NamesMachinesByNameAndByNumber) {
@@ -43,4 +43,4 @@ TEST(ACertificate, NamesWithAStarWhatIsRightBelow) {
 }
 
 }  // namespace
-}  // namespace raft::service
+}  // namespace raft::net
