@@ -2,12 +2,13 @@
 
     formats.py RAFTD
 
-Needs tar, xz and the loopback ports 44901 to 44959.
+Needs tar, xz and the loopback ports 44901 to 44954.
 """
 
 import base64
 import http.client
 import json
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -24,12 +25,13 @@ CLIENT_OFFSET, HTTP_OFFSET = 20, 40  # from a member's peer port, which is store
 DEADLINE = 120  # seconds
 NO_RESULT = (4, 14)  # gRPC's DEADLINE_EXCEEDED and UNAVAILABLE
 ONE, THREE, RESTORED = {"a": 44901}, {"a": 44911, "b": 44912, "d": 44914}, {"r": 44905}
+FOUNDERS = {"a": 44911, "b": 44912, "c": 44913}  # of THREE, in which d has replaced c
 raftd = Path()
 
 
 def setUpModule() -> None:
     unittest.enterModuleContext(reserved(
-        peer + offset for peers in (ONE, THREE, RESTORED) for peer in peers.values()
+        peer + offset for peers in (ONE, THREE, RESTORED, FOUNDERS) for peer in peers.values()
         for offset in (0, CLIENT_OFFSET, HTTP_OFFSET)))
 
 
@@ -83,32 +85,43 @@ class StoredCluster(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
-        self.processes: list[subprocess.Popen[bytes]] = []
+        self.processes: dict[str, subprocess.Popen[bytes]] = {}
 
     def tearDown(self) -> None:
         for log in sorted(self.folder.glob("*.log")):
             lines = log.read_text(encoding="utf-8", errors="replace").splitlines()
             print(f"The end of {log.name}:", *lines[-15:], sep="\n  ")
 
-    def start(self, peers: dict[str, int]) -> None:
-        processes = {}
-        for name, peer in peers.items():
-            with (self.folder / f"{name}.log").open("wb") as log:
-                processes[name] = subprocess.Popen(
-                    [raftd, "--name", name, "--data-dir", name, "--initial-cluster", cluster(peers),
-                     "--listen-peer-urls", url(peer),
-                     "--listen-client-urls", url(peer + CLIENT_OFFSET),
-                     "--listen-client-http-urls", url(peer + HTTP_OFFSET)],
-                    cwd=self.folder, stderr=log)
-            self.addCleanup(processes[name].wait)
-            self.addCleanup(processes[name].kill)
-        self.processes = list(processes.values())
-        for name, peer in peers.items():
-            self.wait_until_ready(name, peer, processes[name])
+    def launch(self, name: str, peers: dict[str, int]) -> subprocess.Popen[bytes]:
+        peer = peers[name]
+        with (self.folder / f"{name}.log").open("wb") as log:
+            process = subprocess.Popen(
+                [raftd, "--name", name, "--data-dir", name, "--initial-cluster", cluster(peers),
+                 "--listen-peer-urls", url(peer), "--listen-client-urls", url(peer + CLIENT_OFFSET),
+                 "--listen-client-http-urls", url(peer + HTTP_OFFSET)],
+                cwd=self.folder, stderr=log)
+        self.addCleanup(process.wait)
+        self.addCleanup(process.kill)
+        self.processes[name] = process
+        return process
 
-    def wait_until_ready(self, name: str, peer: int, process: subprocess.Popen[bytes]) -> None:
+    def start(self, peers: dict[str, int], down: str = "") -> None:
+        """Starts the members that are not running yet, apart from `down`."""
+        names = [name for name in peers if name != down and name not in self.processes]
+        for name in names:
+            self.launch(name, peers)
+        for name in names:
+            self.wait_until_ready(name, peers[name])
+
+    def kill_all(self) -> None:
+        for process in self.processes.values():
+            process.kill()
+            process.wait()
+        self.processes.clear()
+
+    def wait_until_ready(self, name: str, peer: int) -> None:
         deadline = time.monotonic() + DEADLINE
-        while process.poll() is None and time.monotonic() < deadline:
+        while self.processes[name].poll() is None and time.monotonic() < deadline:
             try:
                 log_in(peer, "root")
                 return
@@ -200,6 +213,39 @@ class AfterQuorumLoss(StoredCluster):
         self.check_cluster(RESTORED, "forced.expected.json")
 
 
+class WithIncarnations(StoredCluster):
+    data = HERE / "8c49f260/format-2"
+
+    def test_three_members(self) -> None:
+        self.unpack("three.tar.xz")
+        self.check_cluster(THREE, "three.expected.json")
+
+    def test_the_removed_member_stays_out(self) -> None:
+        self.unpack("three.tar.xz")
+        self.start(THREE)
+        self.assertEqual(self.launch("c", FOUNDERS).wait(DEADLINE), 2)
+        self.assertIn("was removed", (self.folder / "c.log").read_text(encoding="utf-8"))
+
+    def test_a_founder_that_has_lost_its_directory_is_rejected(self) -> None:
+        """Only the stored numbers can tell that it has run before."""
+        self.unpack("three.tar.xz")
+        shutil.rmtree(self.folder / "b")
+        self.start(THREE, down="b")
+        self.assertEqual(self.launch("b", FOUNDERS).wait(DEADLINE), 2)
+        self.assertIn("bootstrapped", (self.folder / "b.log").read_text(encoding="utf-8"))
+
+    def test_the_third_founder_first_starts_with_the_others(self) -> None:
+        self.unpack("two-founders.tar.xz")
+        self.check_cluster(FOUNDERS, "two-founders.expected.json")
+
+    def test_the_third_founder_first_starts_after_the_others_have_run_twice(self) -> None:
+        self.unpack("two-founders.tar.xz")
+        self.start(FOUNDERS, down="c")
+        self.kill_all()
+        self.start(FOUNDERS, down="c")
+        self.check_cluster(FOUNDERS, "two-founders.expected.json")
+
+
 class Format1(Format2):
     """The same checks, and the conversion to format 2."""
 
@@ -223,9 +269,7 @@ class Format1(Format2):
         self.assertIn(b64("upgraded"), [kv["key"] for kv in expected])
 
         # The next start reads files of both formats.
-        for process in self.processes:
-            process.kill()
-            process.wait()
+        self.kill_all()
         for name in peers:
             self.verify(name)
             self.assertTrue((self.folder / name / "inventory").exists())

@@ -3,9 +3,10 @@
     replica_directory_test.py REPLICA KEY_LIST
 
 REPLICA is replica.cpp, and KEY_LIST is ../raft/net/key_list.cpp.
-Needs the loopback port 44960.
+Needs the loopback ports 44956 to 44960.
 """
 
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -17,10 +18,12 @@ from fixed_ports import reserved
 HERE = Path(__file__).resolve().parent
 sys.path.append(str(HERE.parent / "raft/net"))
 
-from key_list import ReplicaTest, contents  # noqa: E402
+from key_list import ReplicaTest, contents, eventually  # noqa: E402
 
 REPLICA, KEY_LIST = (Path(path).resolve() for path in sys.argv[1:3])
 PORT = 44960
+CLUSTER_PORTS = {1: 44956, 2: 44957, 3: 44958, 4: 44959}
+FOUNDERS = (1, 2, 3)
 
 
 class ReplicaDirectory(unittest.TestCase):
@@ -46,9 +49,10 @@ def keys_up_to(count):
 
 
 class Recovered(ReplicaTest):
-    """recover_cluster() of 8da6f341 wrote these directories."""
+    """recover_cluster() wrote these directories."""
 
     program = KEY_LIST
+    archive = HERE / "8da6f341/format-2/replicas.tar.xz"
 
     def test_before_its_first_start(self):
         self.check("unstarted", 140)
@@ -59,13 +63,68 @@ class Recovered(ReplicaTest):
     def check(self, directory, count):
         """It has every command, and passes them to a new member."""
         self.enterContext(reserved([PORT]))
-        subprocess.run(["tar", "-xJf", HERE / "8da6f341/format-2/replicas.tar.xz", directory],
-                       cwd=self.folder, check=True)
+        subprocess.run(["tar", "-xJf", self.archive, directory], cwd=self.folder, check=True)
         (self.folder / directory).rename(self.folder / "recovered-2")
         self.addresses[2] = f"127.0.0.1:{PORT}"
         added = self.add(self.start("recovered", 2), "recovered", 5)
         self.assertEqual(added.repeat("keys"), keys_up_to(count))
         self.assertEqual(added.repeat("members"), "2 5")
+
+
+class RecoveredWithIncarnations(Recovered):
+    archive = HERE / "8c49f260/format-2/recovered.tar.xz"
+
+
+class WithIncarnations(ReplicaTest):
+    """In the cluster "changed", 4 has replaced 3. In "early", founder 3 has never started."""
+
+    program = KEY_LIST
+
+    def setUp(self):
+        super().setUp()
+        self.enterContext(reserved(CLUSTER_PORTS.values()))
+        self.addresses |= {number: f"127.0.0.1:{port}" for number, port in CLUSTER_PORTS.items()}
+        subprocess.run(["tar", "-xJf", HERE / "8c49f260/format-2/replicas.tar.xz"],
+                       cwd=self.folder, check=True)
+
+    def start_all(self, cluster, *numbers):
+        return [self.start(cluster, number, FOUNDERS) if number in FOUNDERS
+                else self.start(cluster, number, verb="join") for number in numbers]
+
+    def check(self, replicas, members):
+        """Each has every command, and the last two are a majority."""
+        for replica in replicas:
+            self.assertEqual(replica.repeat("keys"), keys_up_to(250))
+            self.assertEqual(replica.repeat("members"), members)
+        replicas[0].destroy()
+        self.assertGreater(int(replicas[-1].repeat("put new")), 250)
+
+    def test_three_replicas(self):
+        self.check(self.start_all("changed", 1, 2, 4), "1 2 4")
+
+    def test_a_founder_that_has_lost_its_directory_is_rejected(self):
+        """Only the stored numbers can tell that it has run before."""
+        shutil.rmtree(self.folder / "changed-2")
+        first, _ = self.start_all("changed", 1, 4)
+        self.assertEqual(first.repeat("count"), "250")
+        log = self.folder / "log"
+        with log.open("wb") as errors, subprocess.Popen(
+                self.command("start", "changed", 2, FOUNDERS), stdin=subprocess.PIPE,
+                stderr=errors):
+            eventually(lambda: b"with another directory" in log.read_bytes())
+
+    def test_the_third_founder_first_starts_with_the_others(self):
+        self.check(self.start_all("early", 1, 2, 3), "1 2 3")
+
+    def test_the_third_founder_first_starts_after_the_others_have_run_twice(self):
+        def run_two():
+            replicas = self.start_all("early", 1, 2)
+            self.assertEqual([replica.repeat("count") for replica in replicas], ["250", "250"])
+            return replicas
+
+        for replica in run_two():
+            replica.destroy()
+        self.check([*run_two(), *self.start_all("early", 3)], "1 2 3")
 
 
 class Survivor(ReplicaTest):
@@ -86,6 +145,9 @@ class Survivor(ReplicaTest):
 
     def test_a_founder_of_8da6f341(self):
         self.check("8da6f341/format-2/replicas.tar.xz", "old-2", 2, keys_up_to(140), count=140)
+
+    def test_an_added_member_of_8c49f260(self):
+        self.check("8c49f260/format-2/replicas.tar.xz", "changed-4", 4, self.keys)
 
     def check(self, archive, directory, number, keys, count=250):
         """It starts alone at a new address, and a new member gets every command."""
