@@ -148,6 +148,6 @@ ChildProcess::~ChildProcess() {
   }
 }
 
-std::uint64_t ChildProcess::resident_bytes() const { return resident_bytes_below(supervisor_); }
+Usage ChildProcess::usage() const { return usage_below(supervisor_); }
 
 }  // namespace raft

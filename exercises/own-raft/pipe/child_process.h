@@ -6,8 +6,9 @@
 
 #include <sys/types.h>
 
-#include <cstdint>
 #include <string>
+
+#include "process_tree.h"
 
 namespace raft {
 
@@ -28,8 +29,8 @@ class ChildProcess {
   /// Delivers the command's wait status, an int, once it has ended.
   int status() const { return status_.read; }
 
-  /// The resident memory of the command and its descendants, in bytes.
-  std::uint64_t resident_bytes() const;
+  /// Of the command and its descendants.
+  Usage usage() const;
 
  private:
   struct Pipe {

@@ -73,14 +73,12 @@ std::string LinePipe::exchange(const std::string& line) {
   input_.assign(line).push_back('\n');
   stderr_in_step_ = 0;
   std::string_view unsent = input_;
-  Clock::duration waited{};
-  for (Clock::time_point last = Clock::now();;) {
+  stopwatch_ = {};
+  while (true) {
     const std::size_t searched = stdout_.size();
     const bool running = wait_and_transfer(unsent);
-    const Clock::time_point now = Clock::now();
-    // Time during which the grader was suspended doesn't count against the program.
-    waited += std::min<Clock::duration>(now - std::exchange(last, now), 2 * poll_interval);
-    check_limits(waited);
+    check_output();
+    check_usage();
     if (stdout_.find('\n', searched) != std::string::npos) return take_reply();
     if (!running) fail_on_exit();
   }
@@ -119,7 +117,7 @@ void LinePipe::show_stderr(std::size_t size) {
   stderr_.erase(0, size);
 }
 
-void LinePipe::check_limits(Clock::duration waited) {
+void LinePipe::check_output() {
   if (stdout_.size() > max_reply_mib * mebibyte) {
     fail(fmt::format("Your program wrote more than {} MiB to stdout without ending the line. Look "
                      "for an endless loop that prints.",
@@ -132,17 +130,23 @@ void LinePipe::check_limits(Clock::duration waited) {
                     "endless loop that prints.",
                     max_stderr_mib));
   }
-  if (const Clock::time_point now = Clock::now(); now - memory_checked_ >= poll_interval) {
-    memory_checked_ = now;
-    if (child_.resident_bytes() > settings_.memory_mib * mebibyte) {
-      fail(
-          fmt::format("Your program uses more than {} MiB of memory. Look for an endless loop "
-                      "that allocates, or for servers that are kept after start replaces them.",
-                      settings_.memory_mib));
-    }
+}
+
+void LinePipe::check_usage() {
+  const Clock::time_point now = Clock::now();
+  if (now - sampled_ < poll_interval) return;
+  const Usage usage = child_.usage();
+  if (usage.resident_bytes > settings_.memory_mib * mebibyte) {
+    fail(
+        fmt::format("Your program uses more than {} MiB of memory. Look for an endless loop "
+                    "that allocates, or for servers that are kept after start replaces them.",
+                    settings_.memory_mib));
   }
+  // Time during which the grader was suspended doesn't count against the program.
+  stopwatch_.add(std::min<Clock::duration>(now - std::exchange(sampled_, now), 2 * poll_interval),
+                 usage);
   const unsigned seconds = settings_.reply_seconds * (previous_input_.empty() ? startup_factor : 1);
-  if (waited < std::chrono::seconds(seconds)) return;
+  if (stopwatch_.time() < std::chrono::seconds(seconds)) return;
   fail(fmt::format("Your program did not reply within {}. Look for an endless loop, and check that "
                    "every input gets a reply that ends with a newline and is flushed.",
                    counted(seconds, "second")),

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "child_process.h"
+#include "stopwatch.h"
 #include "tools/cli/commands/pipe_grader.h"
 
 namespace raft {
@@ -33,7 +34,8 @@ class LinePipe {
   bool wait_and_transfer(std::string_view& unsent);
   void read_stderr();
   void show_stderr(std::size_t size);
-  void check_limits(Clock::duration waited);
+  void check_output();
+  void check_usage();
   std::string take_reply();
   [[noreturn]] void fail_on_exit();
   [[noreturn]] void fail(std::string_view problem, const std::string& details = "",
@@ -45,7 +47,8 @@ class LinePipe {
   std::string stdout_, stderr_;  // read, but not passed on yet
   std::size_t stderr_in_step_ = 0;
   bool stdout_open_ = true, stderr_open_ = true;
-  Clock::time_point memory_checked_ = Clock::now();
+  Stopwatch stopwatch_;  // of the current reply
+  Clock::time_point sampled_ = Clock::now();
 };
 
 }  // namespace raft

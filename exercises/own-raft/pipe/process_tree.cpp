@@ -7,6 +7,7 @@
 
 #ifdef __APPLE__
 #include <libproc.h>
+#include <mach/mach_time.h>
 #else
 #include <sys/prctl.h>
 #endif
@@ -16,6 +17,8 @@
 #include <charconv>
 #include <filesystem>
 #include <fstream>
+#include <iterator>
+#include <sstream>
 #include <string>
 #include <system_error>
 #include <vector>
@@ -34,10 +37,14 @@ std::vector<pid_t> children_of(pid_t parent) {
   return {children.data(), children.data() + count};
 }
 
-std::uint64_t resident_bytes_of(pid_t process) {
+Usage usage_of(pid_t process) {
   proc_taskinfo task{};
-  const int bytes = ::proc_pidinfo(process, PROC_PIDTASKINFO, 0, &task, sizeof task);
-  return bytes == sizeof task ? task.pti_resident_size : 0;
+  if (::proc_pidinfo(process, PROC_PIDTASKINFO, 0, &task, sizeof task) != sizeof task) return {};
+  mach_timebase_info_data_t tick{};
+  ::mach_timebase_info(&tick);
+  const std::uint64_t ticks = task.pti_total_user + task.pti_total_system;
+  return {task.pti_resident_size, std::chrono::nanoseconds(ticks * tick.numer / tick.denom),
+          task.pti_numrunning > 0};
 }
 
 }  // namespace
@@ -50,22 +57,53 @@ void kill_orphans() {}
 
 namespace {
 
-std::vector<pid_t> children_of(pid_t parent) {
-  namespace fs = std::filesystem;
-  std::vector<pid_t> children;
+namespace fs = std::filesystem;
+
+fs::path directory_of(pid_t process) { return "/proc/" + std::to_string(process); }
+
+std::vector<fs::path> threads_of(pid_t process) {
+  std::vector<fs::path> threads;
   std::error_code gone;
-  for (fs::directory_iterator thread("/proc/" + std::to_string(parent) + "/task", gone);
+  for (fs::directory_iterator thread(directory_of(process) / "task", gone);
        !gone && thread != fs::directory_iterator(); thread.increment(gone)) {
-    std::ifstream list(thread->path() / "children");
+    threads.push_back(thread->path());
+  }
+  return threads;
+}
+
+std::vector<pid_t> children_of(pid_t parent) {
+  std::vector<pid_t> children;
+  for (const fs::path& thread : threads_of(parent)) {
+    std::ifstream list(thread / "children");
     for (pid_t child = 0; list >> child;) children.push_back(child);
   }
   return children;
 }
 
-std::uint64_t resident_bytes_of(pid_t process) {
-  std::uint64_t mapped_pages = 0, resident_pages = 0;
-  std::ifstream("/proc/" + std::to_string(process) + "/statm") >> mapped_pages >> resident_pages;
-  return resident_pages * static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
+// The fields after the name, which may contain anything. Empty if the process has ended.
+std::vector<std::string> stat_fields(const fs::path& directory) {
+  std::string text;
+  std::ifstream file(directory / "stat");
+  std::getline(file, text, '\0');
+  std::istringstream fields(text.substr(text.rfind(')') + 1));
+  return {std::istream_iterator<std::string>(fields), {}};
+}
+
+bool is_busy(const fs::path& thread) {
+  const std::vector<std::string> fields = stat_fields(thread);
+  return !fields.empty() && (fields[0] == "R" || fields[0] == "D");
+}
+
+Usage usage_of(pid_t process) {
+  constexpr std::size_t first_time = 11, last_time = 14, resident_pages = 21;
+  const std::vector<std::string> fields = stat_fields(directory_of(process));
+  if (fields.size() <= resident_pages) return {};
+  long long ticks = 0;
+  for (std::size_t i = first_time; i <= last_time; ++i) ticks += std::stoll(fields[i]);
+  const auto page_size = static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
+  return {std::stoull(fields[resident_pages]) * page_size,
+          std::chrono::milliseconds(ticks * 1000 / ::sysconf(_SC_CLK_TCK)),
+          std::ranges::any_of(threads_of(process), is_busy)};
 }
 
 // Returns whether there were any. Unlike children_of(), it does not allocate.
@@ -98,10 +136,14 @@ void kill_orphans() {
 
 #endif
 
-std::uint64_t resident_bytes_below(pid_t parent) {
-  std::uint64_t total = 0;
+Usage usage_below(pid_t parent) {
+  Usage total;
   for (const pid_t child : children_of(parent)) {
-    total += resident_bytes_of(child) + resident_bytes_below(child);
+    for (const Usage& part : {usage_of(child), usage_below(child)}) {
+      total.resident_bytes += part.resident_bytes;
+      total.cpu_time += part.cpu_time;
+      total.is_busy = total.is_busy || part.is_busy;
+    }
   }
   return total;
 }

@@ -4,6 +4,7 @@
 
 #include <sys/types.h>
 
+#include <chrono>
 #include <cstdint>
 
 namespace raft {
@@ -16,7 +17,13 @@ void adopt_orphans();
 /// does nothing on macOS. Async-signal-safe.
 void kill_orphans();
 
-/// The resident memory of all descendants of `parent`, in bytes. Thread-safe.
-std::uint64_t resident_bytes_below(pid_t parent);
+struct Usage {
+  std::uint64_t resident_bytes = 0;
+  std::chrono::nanoseconds cpu_time{};  ///< on Linux, it includes that of reaped children
+  bool is_busy = false;  ///< a thread is running, or is waiting for a core or (on Linux) the disk
+};
+
+/// The total of all descendants of `parent`. Thread-safe.
+Usage usage_below(pid_t parent);
 
 }  // namespace raft

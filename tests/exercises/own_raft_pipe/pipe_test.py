@@ -280,6 +280,10 @@ class BadPrograms(PipeTest):
         self.assertTrue(verdict["looped"])
         self.assert_family_ends()
 
+    def test_an_endless_loop(self):
+        self.assert_bad(self.program("while True: pass"), "did not reply within 1 second", WAKE,
+                        arguments=("--timeout", 1))
+
     def test_no_process_outlives_a_signal_to_the_grader(self):
         command = self.program(START_FAMILY, "time.sleep(600)")
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGKILL):

@@ -147,7 +147,7 @@ TEST(MacosChildProcess, does_not_keep_the_pipes_of_another_open) {
 TEST(MacosChildProcess, counts_the_memory_of_a_grandchild) {
   const ChildProcess child("(text=$(printf %8000000s .); echo full; read line); true");
   ASSERT_TRUE(read_until(child.output(), "full"));
-  EXPECT_GT(child.resident_bytes(), 8'000'000u);
+  EXPECT_GT(child.usage().resident_bytes, 8'000'000u);
 }
 
 // ---- The shell without GNU Readline

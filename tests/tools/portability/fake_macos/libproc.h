@@ -8,6 +8,8 @@
 
 struct proc_taskinfo {
   std::uint64_t pti_resident_size;
+  std::uint64_t pti_total_user, pti_total_system;
+  std::int32_t pti_numrunning;
 };
 
 // Both return the number of bytes that they wrote.
