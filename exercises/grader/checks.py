@@ -15,21 +15,24 @@ import battery
 import chapter_tests
 import verdict
 from battery import Level
-from disposable import disposable_copies
+from disposable import delete_folders, disposable_copies
 from escaping import multiline
-from execution import MB, Execution, Limits, execute
+from execution import Execution, execute
 from exercise import Exercise
+from limits import MB, Limits
 from locations import ROOT
 from own_command import BUILD_SECONDS
 from private_scenarios import ScenarioLevel, item_of, level_variables
 from program import END, LIMITS, OURS, SAID_AS, CannotTell, Done
 from results import Diagnosis, Item, Result, Status, exercise_item
 from sandbox import LINK, READ, WRITE, Sandbox
+from stopwatch import MAX_SLOWDOWN
 from toolchain import BuildError, Recipe
 
 # The own-Raft program applies the same limits to itself when the tutor runs it.
 LEVEL_SECONDS = 35
 FUZZER_SECONDS = 400
+VERIFY_TIMEOUT_SECONDS = 20  # the default of code/tools/verify/runner.h
 MAX_FILE_SIZE = 64 * MB
 MAX_COMPILER_FILE_SIZE = 512 * MB
 MAX_TOOL_OUTPUT = 4 * MB  # of the compiler and the simulator
@@ -53,10 +56,12 @@ class Budget:
     compile_memory: int = 2048 * MB
     output: int = 1024 * MB
     build_time: int = BUILD_SECONDS
+    disk: int = Limits.disk
+    processes: int = Limits.processes
 
     def limits(self, cpu_seconds: int) -> Limits:
         return Limits(cpu_seconds, self.wall_time or max(120, 10 * cpu_seconds), self.memory,
-                      self.output, MAX_FILE_SIZE)
+                      self.output, MAX_FILE_SIZE, self.disk, self.processes)
 
     def for_tests(self) -> Limits:
         return self.limits(self.time or LIMITS.seconds)
@@ -70,7 +75,7 @@ class Budget:
 
     def for_compiler(self) -> Limits:
         return Limits(self.compile_time, max(120, 10 * self.compile_time), self.compile_memory,
-                      MAX_TOOL_OUTPUT, MAX_COMPILER_FILE_SIZE)
+                      MAX_TOOL_OUTPUT, MAX_COMPILER_FILE_SIZE, self.disk, self.processes)
 
     def for_build(self) -> Limits:
         """Go, Rust and Java reserve far more addresses than they use, and start many processes."""
@@ -91,7 +96,7 @@ def abnormal_end(execution: Execution) -> tuple[Status, str]:
     """Why a student's program ended without a verdict."""
     done = execution.done
     if limit := execution.exceeded_limit("std::bad_alloc" in done.printed.text + done.report):
-        return limit[0], f"Your program {limit[1]}."
+        return limit.status, f"Your program {limit.phrase}."
     if done.code >= 0:
         return Status.EXITED_EARLY, verdict.why_it_ended(done.code)
     if -done.code in verdict.CRASHES:
@@ -118,32 +123,35 @@ class Checker:
         self.cpu_seconds = 0.0  # since the last result
         self.sandbox = sandbox.mounting(READ, {workspace / "my": workspace / "my"}).mounting(
             LINK, {workspace / name: ROOT / name for name in CHECKOUT_LINKS})
-        self.writable: list[Path] = []
+        self.writable: dict[Path, Path] = {}  # the real folder for each that a program sees
         self.allow_writes(scratch)
 
     def allow_writes(self, folder: Path) -> None:
-        self.writable.append(folder)
+        self.writable[folder] = folder
         self.sandbox = self.sandbox.mounting(WRITE, {folder: folder})
 
     @contextlib.contextmanager
-    def access_to(self, level: Level) -> Iterator[None]:
+    def access_to(self, level: Level, *, has_judge: bool) -> Iterator[None]:
         """What a program writes during a private scenario is discarded, so that it can't pass the
-        scenario on to another check."""
+        scenario on to another check. Only a sandbox that has the judge gets the scenario's file."""
         if not (self.sandbox.bwrap and isinstance(level, ScenarioLevel)):
             yield
             return
-        usual, folder = self.sandbox, level.folder.parent
+        usual = self.sandbox, self.writable
         with disposable_copies(self.writable, self.workspace) as copies:
-            self.sandbox = usual.mounting(WRITE, copies).mounting(READ, {folder: folder})
+            self.sandbox, self.writable = self.sandbox.mounting(WRITE, copies), copies
+            if has_judge:
+                folder = level.folder.parent
+                self.sandbox = self.sandbox.mounting(READ, {folder: folder})
             try:
                 yield
             finally:
-                self.sandbox = usual
+                self.sandbox, self.writable = usual
 
     def run(self, command: Sequence[str | Path], limits: Limits, cwd: Path | None = None,
             **variables: str) -> Execution:
         execution = execute(command, limits, self.scratch, cwd=cwd, variables=variables,
-                            sandbox=self.sandbox)
+                            sandbox=self.sandbox, writable=[*self.writable.values()])
         self.cpu_seconds += execution.cpu_seconds
         return execution
 
@@ -171,13 +179,13 @@ class Checker:
             output = execution.done.printed.text
             if execution.done.code == 0:
                 continue
+            limit = execution.exceeded_limit(bool(COMPILER_OUT_OF_MEMORY.search(output)))
+            if limit and limit.status != Status.OUTPUT_LIMIT:  # a flood of errors is still an error
+                raise Failure(Status.COMPILE_LIMIT, f"The compiler {limit.phrase}.")
             if full := DISK_FULL.search(output):
                 raise BuildError(f"the compiler reported: {full[1]}")
             if killed := COMPILER_KILLED.search(output):
                 raise Failure(Status.COMPILE_LIMIT, f"The compiler was stopped: {killed[1]}.")
-            limit = execution.exceeded_limit(bool(COMPILER_OUT_OF_MEMORY.search(output)))
-            if limit and limit[0] != Status.OUTPUT_LIMIT:  # a flood of errors is still an error
-                raise Failure(Status.COMPILE_LIMIT, f"The compiler {limit[1]}.")
             raise Failure(Status.COMPILE_ERROR, verdict.compiler_words(output))
         (self.scratch / "program.o").unlink(missing_ok=True)
         return self.scratch / "program"
@@ -189,15 +197,17 @@ class Checker:
         done = execution.done
         if done.code < 0 or done.code > 3:
             if limit := execution.exceeded_limit("out of memory" in done.printed.text):
-                raise Failure(limit[0], f"The simulator {limit[1]}.")
+                raise Failure(limit.status, f"The simulator {limit.phrase}.")
             raise CannotTell(f"the simulator ended with code {done.code}: {done.printed.shown()}")
         return done
 
     def verify(self, command: Sequence[str | Path]) -> Done:
-        """Runs a chapter's tests, which compile the program and limit each test themselves."""
-        execution = self.run(command, self.budget.for_compiler())
+        """Runs a chapter's tests, which compile the program and limit each test themselves. Their
+        timeouts count the wait for a core, so they get the allowance that a Stopwatch gives."""
+        execution = self.run(command, self.budget.for_compiler(), None,
+                             RAFT_VERIFY_TIMEOUT=str(MAX_SLOWDOWN * VERIFY_TIMEOUT_SECONDS))
         if execution.done.code < 0 and (limit := execution.exceeded_limit(False)):
-            raise Failure(limit[0], f"In the chapter's tests, your program {limit[1]}.")
+            raise Failure(limit.status, f"In the chapter's tests, your program {limit.phrase}.")
         return execution.done
 
     def text_exercise(self, exercise: Exercise) -> Result:
@@ -236,7 +246,7 @@ class Checker:
 
     def level(self, program: Path, level: Level) -> Result:
         item = item_of(level)
-        with self.access_to(level):
+        with self.access_to(level, has_judge=True):
             execution = self.run([program, "--level", str(level.number)],
                                  self.budget.for_level(level), None, OWN_RAFT_KEEP_LIMITS="1",
                                  **level_variables(level))
@@ -246,7 +256,7 @@ class Checker:
         except ValueError:
             return self.result(item, Status.CRASHED, "Your program corrupted the test report. Look "
                                "for a write to a file descriptor that it did not open.", execution)
-        if "passed" in last:
+        if "passed" in last and not execution.exhausted_resources:
             outcome = battery.outcome_of(level, last, done.printed)
             status = (Status.PASSED if outcome.passed else Status.MISSING if outcome.ahead else
                       Status.UNDECIDED if outcome.undecided else Status.FAILED)
@@ -262,9 +272,12 @@ class Checker:
 def checker_for(workspace: Path, budget: Budget, sandbox: Sandbox) -> Iterator[Checker]:
     # The tutor formats messages for the terminal, and creates temporary files.
     os.environ.update(NO_COLOR="1", COLUMNS="88")
-    with tempfile.TemporaryDirectory(dir=workspace, ignore_cleanup_errors=True) as scratch:
-        tempfile.tempdir = scratch
-        yield Checker(workspace, Path(scratch), budget, sandbox)
+    scratch = tempfile.tempdir = tempfile.mkdtemp(dir=workspace)
+    checker = Checker(workspace, Path(scratch), budget, sandbox)
+    try:
+        yield checker
+    finally:
+        delete_folders(checker.writable)  # or the files of the whole class would add up
 
 
 def check_own_raft(workspace: Path, budget: Budget, sandbox: Sandbox, levels: Sequence[Level],

@@ -5,9 +5,10 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from checks import DISK_FULL, Budget, Checker, Failure, checker_for
-from execution import MB, Execution
+from execution import Execution
 from installations import toolchain_variables
 from languages import FOLDER
+from limits import MB
 from own_build import build_directory, compile_error
 from own_command import LANGUAGES, STARTERS
 from program import CannotTell
@@ -21,7 +22,7 @@ GO_STARTER = Item("the Go starter", "", 0)
 
 
 def exceeded_limit(execution: Execution) -> str:
-    """The limit that stopped the build, as a sentence that names its option, or ""."""
+    """The limit that stopped the build, as a sentence with a remedy, or ""."""
     limits = execution.limits
     if execution.stopped_by == Status.WALL_TIMEOUT:
         return (f"The build timed out after {limits.wall_seconds} s on the wall clock. To allow "
@@ -32,6 +33,9 @@ def exceeded_limit(execution: Execution) -> str:
     if execution.stopped_by == Status.MEMORY_LIMIT:
         return (f"The build used more than {limits.memory // MB} MB of memory. To allow more, "
                 "raise --compile-memory-limit.")
+    limit = execution.violation or execution.denied_request()
+    if limit and limit.status in (Status.FILE_LIMIT, Status.PROCESS_LIMIT):
+        return f"The build {limit.phrase}. See the limits in ./learn grade --help."
     return ""
 
 
@@ -49,10 +53,10 @@ def run_build(checker: Checker, command: str, directory: Path) -> None:
                             **toolchain_variables())
     if execution.done.code == 0:
         return
-    if full := DISK_FULL.search(execution.done.printed.text):
-        raise BuildError(f"the build reported: {full[1]}")
     if limit := exceeded_limit(execution):
         raise Failure(Status.COMPILE_LIMIT, limit)
+    if full := DISK_FULL.search(execution.done.printed.text):
+        raise BuildError(f"the build reported: {full[1]}")
     raise Failure(Status.COMPILE_ERROR, compile_error(execution.done))
 
 

@@ -1,6 +1,5 @@
 """Checks an own-Raft in any language, by building it and running it through the simulator."""
 
-import os
 import re
 import shlex
 from collections.abc import Iterator, Sequence
@@ -11,12 +10,11 @@ import battery
 from battery import Level
 from checks import Budget, Checker, Failure, abnormal_end, checker_for, diagnosed
 from command_builds import build, copy_go_cache
-from execution import MB
-from installations import toolchain_variables
+from judge import run_judge
 from languages import FOLDER
 from own_command import SOURCE_SUFFIXES, Command
-from private_scenarios import item_of, level_variables
-from program import RAFT, CannotTell
+from private_scenarios import item_of
+from program import CannotTell
 from results import Result, Status
 from sandbox import Sandbox
 
@@ -38,23 +36,19 @@ def check_level(checker: Checker, command: str, level: Level) -> tuple[Result, b
     """Also returns whether the program failed before the level began."""
     item, budget = item_of(level), checker.budget
     seconds = budget.fuzzer_time if level.drawn else budget.time or LEVEL_SECONDS
-    # The JVM and Node.js reserve gigabytes of addresses, so `raft` limits resident memory instead.
+    # The JVM and Node.js reserve gigabytes of addresses, so only resident memory is limited.
     limits = replace(budget.limits(seconds), limits_address_space=False)
-    with checker.access_to(level):
-        execution = checker.run(
-            [os.path.abspath(RAFT), "own-raft", f"--command={command}",
-             "--level", str(level.number), "--memory", str(min(budget.memory // MB, 1_000_000)),
-             *(("--timeout", str(min(budget.time, 1_000_000))) if budget.time else ())],
-            limits, checker.workspace / "my" / FOLDER, **toolchain_variables(),
-            **level_variables(level))
-    # The processes that were killed afterward may be the simulator's own.
-    execution = replace(execution, left_processes=False)
+    with checker.access_to(level, has_judge=False):
+        execution = run_judge(checker, command, level, limits)
     done = execution.done
     last = battery.last_line(done)
-    if "passed" not in last:
+    if "passed" not in last or execution.exhausted_resources:
         if done.code >= 0:
             raise CannotTell(f"the simulator ended with code {done.code}: {done.printed.shown()}")
         return checker.result(item, *abnormal_end(execution), execution), False
+    if last.get("ended") and (limit := execution.denied_request()):
+        message = f"Your program {limit.phrase}.\n\n{last['report']}"
+        return checker.result(item, limit.status, message, execution), False
     outcome = battery.outcome_of(level, last, done.printed)
     status = (Status.PASSED if outcome.passed else Status.MISSING if outcome.ahead else
               Status.UNDECIDED if outcome.undecided else Status.TIMEOUT if last.get("looped") else

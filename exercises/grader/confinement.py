@@ -57,11 +57,11 @@ class Sandboxes:
         self.known: dict[Command | str, Sandbox] = {}
 
     def for_command(self, command: Command) -> Sandbox:
-        """For an own Raft that is not in C++."""
+        """For an own Raft that is not in C++. The simulator and the levels stay outside."""
         if command not in self.known:
-            self.known[command] = self.simulator.reading(chain(
+            self.known[command] = self.system.reading(chain(
                 tool_files([*TOOLS, *installed_programs(command)]), package_files(),
-                named_files(command), [LEVELS]))
+                named_files(command)))
         return self.known[command]
 
     def for_cpp(self, recipe: Recipe, files: Iterable[Path] = ()) -> Sandbox:

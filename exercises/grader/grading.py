@@ -43,8 +43,8 @@ SAVE_INTERVAL_SECONDS = 10
 NO_SANDBOX = """\
 grade: no student was graded, because their code cannot be confined here:
   {reason}
-Grade on Linux with a working bubblewrap, or add --no-sandbox on a disposable
-machine or container. Students' code can then read and change your files.
+Grade on Linux with a working bubblewrap 0.8 or later, or add --no-sandbox on a
+disposable machine. Students' code can then read and change your files.
 See "Grading without the sandbox" in docs/teaching.md."""
 
 

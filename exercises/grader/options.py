@@ -14,8 +14,8 @@ from typing import NoReturn
 import command_checks
 from battery import Level, all_levels
 from checks import LEVEL_SECONDS, Budget
-from execution import MB
 from exercise import Exercise, all_exercises
+from limits import FILES_PER_MB, MB
 from locations import MY
 from own_command import Command
 from private_scenarios import Scenario, find_scenarios
@@ -41,7 +41,7 @@ or a .json file from "Export progress". Every answer is checked again, as the
 tutor checks it; progress.txt is ignored.
 
 Sandbox (default: each submission sees only its own files and the toolchain, and
-has no network; this needs Linux and bubblewrap):
+has no network; this needs Linux and bubblewrap 0.8 or later):
   --no-sandbox            Run students' code with your permissions; only for a
                           disposable machine or container
 
@@ -84,10 +84,15 @@ Limits for each exercise or level:
   --fuzzer-time-limit SECONDS
                           CPU time of level 16 (default: {DEFAULTS.fuzzer_time})
   --wall-time-limit SECONDS
-                          Wall-clock time, for programs that block (default: 10
-                          times the CPU time limit, and at least 120)
-  --memory-limit MB       Address space, or resident memory outside C++ and on
-                          macOS (default: {DEFAULTS.memory // MB}; minimum: 256)
+                          Time spent running or sleeping, without the wait for a
+                          core (default: 10 times the CPU time limit, and at
+                          least 120)
+  --memory-limit MB       Total resident memory, and for C++ on Linux also the
+                          address space (default: {DEFAULTS.memory // MB}; minimum: 256)
+  --disk-limit MB         Total size of a program's or build's files; each MB
+                          allows {FILES_PER_MB} files (default: {DEFAULTS.disk // MB}; minimum: 16)
+  --process-limit N       Processes and threads of a program or build (default:
+                          {DEFAULTS.processes}; minimum: 16)
   --output-limit MB       Output of a student's program (default: {DEFAULTS.output // MB})
   --compile-time-limit SECONDS
                           CPU time of the C++ compiler (default: {DEFAULTS.compile_time})
@@ -134,6 +139,14 @@ def whole_number(text: str, minimum: int = 1) -> int:
 
 def memory_size(text: str) -> int:
     return whole_number(text, 256) * MB  # with less, correct programs cannot start
+
+
+def disk_size(text: str) -> int:
+    return whole_number(text, 16) * MB
+
+
+def process_count(text: str) -> int:
+    return whole_number(text, 16)
 
 
 def unused_reports(formats: Sequence[str]) -> list[Report]:
@@ -236,6 +249,8 @@ def parse(arguments: Sequence[str]) -> Options:
     parser.add_argument("--fuzzer-time-limit", type=whole_number, default=DEFAULTS.fuzzer_time)
     parser.add_argument("--wall-time-limit", type=whole_number)
     parser.add_argument("--memory-limit", type=memory_size, default=DEFAULTS.memory)
+    parser.add_argument("--disk-limit", type=disk_size, default=DEFAULTS.disk)
+    parser.add_argument("--process-limit", type=process_count, default=DEFAULTS.processes)
     parser.add_argument("--output-limit", type=whole_number, default=DEFAULTS.output // MB)
     parser.add_argument("--compile-time-limit", type=whole_number, default=DEFAULTS.compile_time)
     parser.add_argument("--compile-memory-limit", type=memory_size, default=DEFAULTS.compile_memory)
@@ -262,7 +277,8 @@ def parse(arguments: Sequence[str]) -> Options:
     budget = Budget(time=given.time_limit, fuzzer_time=given.fuzzer_time_limit,
                     compile_time=given.compile_time_limit, wall_time=given.wall_time_limit,
                     memory=given.memory_limit, compile_memory=given.compile_memory_limit,
-                    output=given.output_limit * MB, build_time=given.build_time_limit)
+                    output=given.output_limit * MB, build_time=given.build_time_limit,
+                    disk=given.disk_limit, processes=given.process_limit)
     return Options(given.folder, selected, levels, reports, given.jobs, budget, command,
                    exercise_weights(given.weights, exercises), given.partial_credit, scenarios,
                    given.scenario_feedback, not given.no_sandbox)

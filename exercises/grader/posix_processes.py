@@ -5,9 +5,11 @@ import contextlib
 import os
 import signal
 import subprocess
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from system import Process, running_processes
+
+SAMPLE_SECONDS = 0.25  # each sample starts ps
 
 group_leaders: set[int] = set()  # of the groups that process_group() has open
 
@@ -19,11 +21,6 @@ def adopt_orphans() -> None:
 def die_with_parent() -> None:
     """Not possible here. A program dies with its worker through process_group(). A worker whose
     parent gets SIGKILL finishes its task."""
-
-
-def seconds_waiting_for_cpu(pid: int, depth: int = 0) -> float:
-    """Unknown here, so the wait counts toward the wall-clock limit."""
-    return 0.0
 
 
 @contextlib.contextmanager
@@ -39,27 +36,26 @@ def process_group() -> Iterator[int]:
             group_leaders.remove(leader.pid)
 
 
-def descendants() -> list[Process]:
-    """Includes the orphans in any group that a descendant leads."""
+def descendants() -> Iterator[Process]:
+    """Parents come first. Includes the orphans in any group that a descendant leads."""
     processes = running_processes()
     found: dict[int, Process] = {}
     while more := {process.pid: process for process in processes if process.pid not in found and (
             process.parent == os.getpid() or process.parent in found or process.group in found)}:
         found |= more
-    return [process for process in found.values() if process.pid not in group_leaders]
+    return (process for process in found.values() if process.pid not in group_leaders)
 
 
-def usage_of_descendants() -> tuple[float, int]:
-    """Their CPU seconds, without those of processes that have ended, and resident bytes."""
-    found = descendants()
-    return (sum(process.cpu_seconds for process in found),
-            sum(process.resident_bytes for process in found))
+def private_file_sizes(processes: Sequence[Process], mounts: Sequence[str],
+                       capacity: int) -> Iterator[int]:
+    """There is no sandbox here, and open files are unknown."""
+    return iter(())
 
 
 def kill_descendants() -> bool:
     """Kills all descendants; returns whether any was running."""
     were_running = False
-    while running := descendants():
+    while running := list(descendants()):
         were_running = True
         for process in running:
             with contextlib.suppress(ProcessLookupError):

@@ -8,14 +8,14 @@ import termios
 from system import LINUX
 
 if LINUX:
-    from linux_processes import (adopt_orphans, die_with_parent, kill_descendants, process_group,
-                                 seconds_waiting_for_cpu, usage_of_descendants)
+    from linux_processes import (SAMPLE_SECONDS, adopt_orphans, descendants, die_with_parent,
+                                 kill_descendants, private_file_sizes, process_group)
 else:
-    from posix_processes import (adopt_orphans, die_with_parent, kill_descendants, process_group,
-                                 seconds_waiting_for_cpu, usage_of_descendants)
+    from posix_processes import (SAMPLE_SECONDS, adopt_orphans, descendants, die_with_parent,
+                                 kill_descendants, private_file_sizes, process_group)
 
-__all__ = ["adopt_orphans", "detach_from_terminal", "die_with_parent", "kill_descendants",
-           "process_group", "seconds_waiting_for_cpu", "usage_of_descendants"]
+__all__ = ["SAMPLE_SECONDS", "adopt_orphans", "descendants", "detach_from_terminal",
+           "die_with_parent", "kill_descendants", "private_file_sizes", "process_group"]
 
 
 def detach_from_terminal() -> None:

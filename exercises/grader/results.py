@@ -21,6 +21,7 @@ class Status(StrEnum):
     MEMORY_LIMIT = "memory-limit"
     OUTPUT_LIMIT = "output-limit"
     FILE_LIMIT = "file-limit"
+    PROCESS_LIMIT = "process-limit"
     CRASHED = "crashed"
     EXITED_EARLY = "exited-early"
     LEFT_PROCESSES = "left-processes"

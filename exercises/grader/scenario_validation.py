@@ -39,7 +39,7 @@ def library_failure(checker: Checker, level: ScenarioLevel, *options: str) -> st
     if done.code == 0:
         return ""
     if limit := execution.exceeded_limit("out of memory" in done.printed.text):
-        return f"The simulator {limit[1]}. Use shorter times in 'run' statements."
+        return f"The simulator {limit.phrase}. Use shorter times in 'run' statements."
     if not 0 < done.code <= 3:
         raise CannotTell(f"the simulator ended with code {done.code}: {done.printed.shown()}")
     return checker.clean(done.printed.text.strip())

@@ -19,7 +19,7 @@ from pathlib import Path, PurePosixPath
 from typing import IO
 
 from carried import BROWSER_RAFT, HEADING, own_raft_in
-from execution import MB
+from limits import MB
 from exercise import Exercise
 from program import NOT_TEXT, decode
 

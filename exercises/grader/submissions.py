@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from pathlib import Path, PurePosixPath
 
 from checks import CHECKOUT_LINKS
-from execution import MB
+from limits import MB
 from exercise import Exercise
 from extension import bug_notice
 from file_names import listing

@@ -14,6 +14,7 @@ LINUX = sys.platform == "linux"
 CAN_LIMIT_ADDRESS_SPACE = LINUX
 MEMORY_POLL_SECONDS = 0.25
 PS = "/bin/ps"
+BUSY_STATES = "RDU"  # runnable, and the uninterruptible wait of Linux and of macOS
 
 
 @dataclass(frozen=True)
@@ -23,6 +24,9 @@ class Process:
     group: int
     cpu_seconds: float
     resident_bytes: int
+    is_busy: bool  # a thread is running, or is waiting for a core or for the disk
+    threads: int = 1
+    reaped_cpu_seconds: float = 0.0  # of its children that have ended
 
 
 def parse_cpu_time(text: str) -> float:
@@ -40,7 +44,8 @@ def running_processes() -> list[Process]:
     with subprocess.Popen([PS, "-A", *columns], stdin=subprocess.DEVNULL,
                           stdout=subprocess.PIPE, encoding="ascii", env={"LC_ALL": "C"}) as ps:
         rows = [line.split() for line in ps.communicate()[0].splitlines()]
-    return [Process(int(pid), int(parent), int(group), parse_cpu_time(time), int(kib) * 1024)
+    return [Process(int(pid), int(parent), int(group), parse_cpu_time(time), int(kib) * 1024,
+                    state[0] in BUSY_STATES)
             for pid, parent, group, time, kib, state in rows
             if int(pid) != ps.pid and not state.startswith("Z")]
 

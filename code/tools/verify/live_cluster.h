@@ -61,7 +61,7 @@ struct Socket {
   std::string read_line() const {
     std::string line;
     char byte = 0;
-    while (has_input(1000) && read(descriptor, &byte, 1) == 1) {
+    while (has_input(50 * timeout_seconds()) && read(descriptor, &byte, 1) == 1) {
       if (byte == '\n') return line;
       line += byte;
     }

@@ -5,6 +5,7 @@ import os
 import unittest
 
 from classroom import ROOT, Classroom, inside, processes_in, result_of, snapshot, statuses
+from starvation import starved
 
 import options
 
@@ -13,6 +14,16 @@ STARTER = (ROOT / "exercises/own-raft/starter/raft.py").read_bytes()
 RESERVES_ADDRESSES = b"import mmap; reserved = mmap.mmap(-1, 8 << 30, mmap.MAP_PRIVATE, 0)\n"
 STARTS_A_DAEMON = b"""import subprocess
 subprocess.Popen(["sleep", "600"], start_new_session=True, stdin=-3, stdout=-3, stderr=-3)
+"""
+DELAYS_ONE_REPLY = """import os, sys
+def lines(stdin):
+    for number, line in enumerate(stdin):
+        if number == 1 and not os.path.exists("delayed"):
+            open("delayed", "w").close()
+            exec({!r}, {{}})
+            print("delayed", file=sys.stderr, flush=True)
+        yield line
+sys.stdin = lines(sys.stdin)
 """
 PRINTS = r"""import sys
 print("=1+1\x1b[2J", file=sys.stderr, flush=True)
@@ -57,6 +68,13 @@ class Command(unittest.TestCase):
         self.assertEqual([*statuses(self.room.students()["ada"]).values()], ["timeout"] * 3)
         self.assertEqual(result_of(self.room.students()["ada"], "level 3")["output"], "start")
         self.assertEqual(processes_in(self.room.work), [])
+
+    def test_the_wait_for_a_core_does_not_make_a_reply_late(self):
+        with starved(seconds=3) as code:
+            self.room.add("ada", after(DELAYS_ONE_REPLY.format(code).encode()))
+            self.room.grade("--command", "python3 raft.py", "--levels", "1", "--time-limit", "2")
+        result = result_of(self.room.students()["ada"], "level 1")
+        self.assertEqual((result["status"], result["output"]), ("passed", "delayed"))
 
     def test_the_teachers_mistakes_are_not_the_students(self):
         for arguments, message in ((["no-such-python raft.py"], "no-such-python was not found"),

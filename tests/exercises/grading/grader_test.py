@@ -7,8 +7,10 @@ import io
 import json
 import os
 import re
+import shlex
 import signal
 import stat
+import sys
 import time
 import unittest
 import zipfile
@@ -19,6 +21,7 @@ from xml.etree import ElementTree
 
 from classroom import (EXERCISES, OPT_OUT, OWN_RAFT, ROOT, Classroom, inside, path_of,
                        processes_in, result_of, snapshot, solutions, starters, statuses)
+from starvation import starved
 
 import checks
 import console
@@ -27,16 +30,24 @@ import options
 import reports
 import sources
 from escaping import spreadsheet_text
-from execution import MB, Limits, execute
+from execution import execute
+from limits import MB, Limits
 from processes import adopt_orphans
 from results import Grade, Item, Result, Status
 from roster import find_students
+from sandbox import UNCONFINED
+from stopwatch import MAX_SLOWDOWN, Stopwatch
 from submissions import Unpacker, recognizer_for
-from workers import Task, run_tasks
+from workers import Task, error_of, run_tasks
 
 ANSWERS = solutions("1.2")
 ITEM = Item("exercise 1.1", "Majority", 1)
 LEVEL = Item("level 4", "Agreement", 6, is_level=True)
+
+
+def python(code):
+    program = f"import tempfile, threading, time\n{code}"
+    return shlex.join([os.path.realpath(sys.executable), "-S", "-c", program])
 
 
 class InClassroom(unittest.TestCase):
@@ -185,13 +196,64 @@ class Limiting(InClassroom):
                 ("exec sleep 600", {"wall_seconds": 0}, Status.WALL_TIMEOUT),
                 ("exec yes", {}, Status.OUTPUT_LIMIT),
                 ("exec head -c 2000000 /dev/zero >file", {}, Status.FILE_LIMIT)):
-            self.assertEqual(self.shell(script, **limits).exceeded_limit(False)[0], status)
+            self.assertEqual(self.shell(script, **limits).exceeded_limit(False).status, status)
         self.assertIsNone(self.shell("exit 3").exceeded_limit(False))
         self.assertEqual(self.shell("ulimit -v").done.printed.text, f"{256 * 1024}\n")
 
-    def test_waiting_for_a_core_does_not_count_toward_the_wall_clock_limit(self):
-        with mock.patch("execution.seconds_waiting_for_cpu", return_value=600):
-            self.assertEqual(self.shell("sleep 0.2", wall_seconds=0).done.code, 0)
+    def assert_exceeds(self, script, status, phrase, **limits):
+        """Each script needs little even without its limit, and then ends."""
+        limit = self.shell(script, **limits).exceeded_limit(False)
+        self.assertEqual((limit and limit.status, limit and limit.phrase), (status, phrase))
+
+    def test_the_memory_of_all_processes_counts_together(self):
+        one = python("data = b'x' * (100 << 20); time.sleep(20)")
+        self.assert_exceeds(f"{one} & {one} & {one}; wait", Status.MEMORY_LIMIT,
+                            "exceeded the memory limit of 256 MB")
+
+    def test_processes_and_threads_are_limited(self):
+        threads = python("[threading.Thread(target=time.sleep, args=[20]).start() "
+                         "for _ in range(40)]")
+        for script in ("for n in $(seq 40); do sleep 20 & done; wait", threads):
+            self.assert_exceeds(script, Status.PROCESS_LIMIT,
+                                "exceeded the limit of 16 processes and threads", processes=16,
+                                limits_address_space=False)
+
+    def test_files_count_together_even_if_the_program_ends_at_once(self):
+        script = "for n in $(seq 8); do head -c 600000 /dev/zero >$n; done"
+        for each in (script, ">more"):
+            self.assert_exceeds(each, Status.FILE_LIMIT, "exceeded the disk limit of 4 MB",
+                                disk=4 * MB)
+        self.assertFalse((self.room.work / "more").exists())
+
+    def test_deleted_files_count_while_they_are_open(self):
+        script = python("files = [tempfile.TemporaryFile(buffering=0) for _ in range(8)]; "
+                        "[file.write(bytes(600000)) for file in files]; time.sleep(20)")
+        self.assert_exceeds(script, Status.FILE_LIMIT, "exceeded the disk limit of 4 MB",
+                            disk=4 * MB)
+
+    def test_the_number_of_files_is_limited(self):
+        self.assert_exceeds("touch $(seq 100)", Status.FILE_LIMIT, "exceeded the limit of 80 files",
+                            disk=4 * MB)
+
+    def test_the_depth_of_folders_is_limited(self):
+        self.assert_exceeds(f"mkdir -p {'a/' * 110}", Status.FILE_LIMIT, "created a folder that is "
+                            "unreadable, or exceeds the limit of 100 nested folders")
+
+    def test_a_childs_wait_for_a_core_does_not_count_toward_the_wall_clock_limit(self):
+        def check():  # in a worker, so that the rivals for the core are not its descendants
+            execution = self.shell(f"{python(code)}; exit $?", wall_seconds=1)
+            yield Result(ITEM, Status.PASSED, f"{execution.done.code} {execution.stopped_by}")
+
+        with starved(seconds=2.5) as code:
+            self.assertEqual(error_of(ITEM, check), "0 None")
+
+    def test_the_stopwatch_counts_work_and_sleep_and_ends_an_endless_wait(self):
+        quiet, loaded, stuck = Stopwatch(), Stopwatch(), Stopwatch()
+        for stopwatch, elapsed in ((quiet, 2), (loaded, 2 * MAX_SLOWDOWN)):
+            stopwatch.add(elapsed, cpu_seconds=2, is_busy=True)
+            stopwatch.add(3, cpu_seconds=2, is_busy=False)
+        stuck.add(5 * MAX_SLOWDOWN, cpu_seconds=0, is_busy=True)
+        self.assertEqual([quiet.seconds, loaded.seconds, stuck.seconds], [5, 5, 5])
 
     def test_only_the_ends_of_a_long_output_are_kept(self):
         printed = self.shell("seq 100000").done.printed
@@ -214,6 +276,20 @@ class Limiting(InClassroom):
         self.assertIn(f"longest_level = {checks.LEVEL_SECONDS}, "
                       f"longest_campaign = {checks.FUZZER_SECONDS};", source)
         self.assertIn(f"most_memory = rlim_t{{{checks.Budget().memory >> 30}}} << 30;", source)
+
+    def test_the_simulator_and_the_chapter_tests_have_the_assumed_timing(self):
+        for file, text in (("exercises/own-raft/pipe/stopwatch.h", f"slowdown = {MAX_SLOWDOWN};"),
+                           ("code/tools/verify/runner.h",
+                            f'"RAFT_VERIFY_TIMEOUT", {checks.VERIFY_TIMEOUT_SECONDS})')):
+            self.assertIn(text, (ROOT / file).read_text(encoding="utf-8"))
+
+    def test_the_chapter_tests_get_longer_timeouts_and_leave_no_files(self):
+        def check():
+            with checks.checker_for(self.room.work, checks.Budget(), UNCONFINED) as checker:
+                done = checker.verify(["sh", "-c", "mkdir -m 0555 a; echo $RAFT_VERIFY_TIMEOUT"])
+            yield Result(ITEM, Status.PASSED, done.printed.text)
+
+        self.assertEqual((error_of(ITEM, check), os.listdir(self.room.work)), ("400\n", []))
 
     def test_a_worker_that_dies_costs_only_its_unfinished_items(self):
         def dies():

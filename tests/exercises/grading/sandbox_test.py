@@ -13,20 +13,22 @@ import unittest
 from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
-from unittest import mock
 
 import grader_test
 from classroom import (EXERCISES, OWN_RAFT, ROOT, SANDBOX_PROBLEM, Classroom, path_of,
                        processes_in, result_of, solutions)
 
 from execution import Execution, execute
-from processes import adopt_orphans, seconds_waiting_for_cpu
+from limits import MB
+from processes import adopt_orphans
 from program import BUILD
-from sandbox import READ, WRITE, Sandbox, SandboxError, create_sandbox
+from results import Status
+from sandbox import PROBE_LIMITS, READ, WRITE, Sandbox, SandboxError, create_sandbox
 from selection import UsageError
 
 SECRET = "stand-in-4711"
 RAFT = (ROOT / "tests/exercises/python/raft.py").read_text(encoding="utf-8")
+BROKEN_BWRAP = "#!/bin/sh\necho 'bwrap: no namespaces' >&2; exit 1"
 SCRIPTS = ("--levels", "1", "--build", "sh build.sh", "--command", "sh run.sh")
 
 
@@ -62,7 +64,8 @@ class Limits(grader_test.Limiting):
     """The same limits and statuses as without a sandbox."""
 
     def sandbox(self) -> Sandbox:
-        return create_sandbox([]).mounting(WRITE, {self.room.work: self.room.work})
+        sandbox = create_sandbox([]).reading([Path(sys.base_prefix)])
+        return sandbox.mounting(WRITE, {self.room.work: self.room.work})
 
     def shell(self, script: str, **limits: int) -> Execution:
         adopt_orphans()
@@ -75,7 +78,7 @@ class Limits(grader_test.Limiting):
             self.assertEqual((done.code, done.printed.text), (code, ""))
 
     def test_the_kernel_has_the_same_limits(self) -> None:
-        script = "cat /proc/self/limits"
+        script = "grep -v processes /proc/self/limits"
         self.assertEqual(self.shell(script).done.printed, super().shell(script).done.printed)
 
     def test_cpu_time_is_measured(self) -> None:
@@ -83,18 +86,25 @@ class Limits(grader_test.Limiting):
         stopped = self.shell("while :; do :; done", cpu_seconds=1, in_total=True)
         self.assertGreater(stopped.cpu_seconds, 0.8)
 
-    def test_the_wait_for_a_core_is_that_of_the_program(self) -> None:
-        names = []
+    def test_the_kernel_limits_processes(self) -> None:
+        if not self.sandbox().counts_processes:
+            self.skipTest("this kernel would also count the processes outside the sandbox")
+        output = self.shell("grep processes /proc/self/limits").done.printed.text
+        self.assertRegex(output, r"Max processes +2048 +2048 ")
 
-        def record(pid: int, depth: int) -> float:
-            with mock.patch("pathlib.Path.iterdir", autospec=True, return_value=[]) as iterdir:
-                seconds_waiting_for_cpu(pid, depth)
-            names.extend((call.args[0].parent / "comm").read_bytes() for call in iterdir.mock_calls)
-            return 0 if b"sleep\n" in names else 20
+    def test_each_file_system_in_memory_is_limited_or_read_only(self) -> None:
+        for folder in ("/tmp", "/dev/shm"):
+            self.assert_exceeds(f"cd {folder}; head -c 5000000 /dev/zero >a", Status.FILE_LIMIT,
+                                "exceeded the disk limit of 4 MB", disk=4 * MB, file_size=8 * MB)
+            self.assert_exceeds(f"cd {folder}; touch $(seq 100); sleep 20", Status.FILE_LIMIT,
+                                "exceeded the limit of 80 files", disk=4 * MB)
+        sandbox = self.sandbox().reading([ROOT / "code"]).hiding(ROOT / "code/plain")
+        done = execute(["touch", "/a", "/dev/a", ROOT / "code/plain/a"], self.LIMITS,
+                       self.room.work, sandbox=sandbox).done
+        self.assertEqual(done.printed.text.count("Read-only file system"), 3)
 
-        with mock.patch("execution.seconds_waiting_for_cpu", record):
-            self.shell("exec sleep 600", wall_seconds=0)
-        self.assertIn(b"sleep\n", names)
+    def test_a_program_cannot_create_a_user_namespace(self) -> None:
+        self.assertIn("unshare failed", self.shell("unshare --user true").done.printed.text)
 
     def test_a_broken_sandbox_is_not_the_programs_failure(self) -> None:
         absent = self.room.top / "absent"
@@ -146,24 +156,76 @@ class Scripts(InClassroom):
         self.room.grade(*SCRIPTS, "-j", "1")
         self.assertIn("printed nothing", self.report_on("bob"))
 
-    def test_a_private_scenario_is_visible_only_while_it_runs(self) -> None:
+    def test_what_a_program_writes_during_a_private_scenario_is_discarded(self) -> None:
         room = self.room
         for name in ("first", "second"):
             write(room.top / f"exam/{name}.raft", "servers 1\nagree x=1 within 1s")
         original = write(room.top / "teacher/notes.txt")
         room.add("ada", {"raft.py": RAFT, "build.sh": f"ln -s '{original}' link; mkfifo pipe",
                          "run.sh": f"""
-            scenarios=$(find '{room.top}' -name '*.raft' -exec basename {{}} ';')
-            echo "$scenarios" >>notes; echo "$scenarios" >>"$HOME/notes"
-            echo sees $(cat link notes "$HOME/notes" 2>/dev/null | sort -u) >&2
+            find '{room.top}' -name '*.raft' >&2
+            cat link 2>/dev/null >&2
+            for folder in . "$HOME"; do
+              echo >>"$folder/starts"; wc -l <"$folder/starts" >&2
+            done
             exec python3 raft.py"""})
         done = room.grade(*SCRIPTS, "--scenarios", "exam", "--scenario-feedback")
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         ada = room.students()["ada"]
-        self.assertEqual([(one["status"], one["output"])
-                          for one in ada["results"] + ada["scenarios"]],
-                         [("passed", "sees"), ("passed", "sees first.raft"),
-                          ("passed", "sees second.raft")])
+        level, first, second = (one["output"].split() for one in ada["results"] + ada["scenarios"])
+        self.assertEqual(level, ["1", "1"])
+        self.assertRegex(" ".join(first), r"\A(\d+) \1\Z")
+        self.assertEqual(second, first)
+
+    def test_the_judge_is_out_of_the_programs_reach(self) -> None:
+        self.room.add("ada", {"raft.py": RAFT, "build.sh": "true", "run.sh": f"""
+            cat /proc/[0-9]*/comm | grep -x raft >&2
+            env | grep EXERCISE_REPORT >&2
+            ls -d '{ROOT}/exercises/own-raft/levels' '{BUILD}/bin/raft' 2>/dev/null >&2
+            readlink /proc/[0-9]*/fd/* | grep deleted >&2
+            echo finished >&2
+            exec python3 raft.py"""})
+        self.assertEqual(self.room.grade(*SCRIPTS).returncode, 0)
+        self.assertEqual(result_of(self.room.students()["ada"], "level 1")["output"], "finished")
+
+    def test_a_report_quotes_the_teachers_command(self) -> None:
+        self.room.add("ada", {"raft.py": RAFT})
+        self.room.grade("--levels", "1", "--command", './absent "a b"')
+        self.assertIn('Command:\n  ./absent "a b"', self.report_on("ada"))
+
+    def test_a_sandbox_that_fails_under_the_judge_costs_no_points(self) -> None:
+        bwrap = write(self.room.top / "bin/bwrap", f"""#!/bin/sh
+            case $* in *run.sh) echo 'bwrap: out of namespaces' >&2; exit 1 ;; esac
+            exec '{create_sandbox([]).bwrap}' "$@" """)
+        self.room.add("ada", {"build.sh": "true", "run.sh": "true"})
+        done = self.room.grade(*SCRIPTS, PATH=f"{bwrap.parent}:{os.environ['PATH']}")
+        self.assertEqual((done.returncode, self.room.students()["ada"]["points"]), (4, None))
+        self.assertIn("out of namespaces", self.report_on("ada"))
+
+    def test_a_broken_bwrap_on_the_path_is_passed_over(self) -> None:
+        bwrap = write(self.room.top / "bin/bwrap", BROKEN_BWRAP)
+        output = self.build_output(printing_readable(write(self.room.top / "exam.txt")),
+                                   PATH=f"{bwrap.parent}:{os.environ['PATH']}")
+        self.assertEqual(output, "finished")
+
+    def test_a_build_or_a_program_that_exceeds_a_limit_is_told_which(self) -> None:
+        cases = {
+            "memory": ("memory-limit", "256 MB",
+                       "python3 -c 'import time; data = b\"x\" * (300 << 20); time.sleep(20)'"),
+            "processes": ("process-limit", "limit of 32 processes",
+                          "for n in $(seq 60); do sleep 20 & done; wait"),
+            **{name: ("file-limit", "disk limit of 16 MB", f"head -c 20000000 /dev/zero >{file}")
+               for name, file in (("tmp", "/tmp/a"), ("home", "~/a"), ("folder", "a"))}}
+        for name, (_, _, script) in cases.items():
+            self.room.add(f"{name} run", {"build.sh": "true", "run.sh": script})
+            self.room.add(f"{name} build", {"build.sh": script})
+        self.room.grade(*SCRIPTS, "--memory-limit", "256", "--compile-memory-limit", "256",
+                        "--disk-limit", "16", "--process-limit", "32")
+        for name, (status, phrase, _) in cases.items():
+            for student, expected in ((f"{name} run", status), (f"{name} build", "compile-limit")):
+                with self.subTest(student):
+                    self.assertEqual(self.room.students()[student]["status"], expected)
+                    self.assertIn(phrase, self.report_on(student))
 
     def test_a_program_dies_with_a_killed_grader(self) -> None:
         self.room.add("ada", {"build.sh": "setsid sleep 600 & >started; wait"})
@@ -179,14 +241,16 @@ class Scripts(InClassroom):
 
     def test_without_a_sandbox_nothing_runs_until_the_teacher_opts_out(self) -> None:
         room, ran = self.room, self.room.top / "ran"
-        bwrap = write(room.top / "bin/bwrap", "#!/bin/sh\necho 'bwrap: no namespaces' >&2; exit 1")
-        path = f"{bwrap.parent}:{os.environ['PATH']}"
+        folder = write(room.top / "bin/bwrap", BROKEN_BWRAP).parent
+        (folder / "sh").symlink_to("/bin/sh")
+        write(folder / "sitecustomize.py", f"import os; os.defpath = '{folder}'")
+        only_broken = {"PATH": str(folder), "PYTHONPATH": str(folder)}
         room.add("ada", {"build.sh": f">'{ran}'; exit 1"})
-        done = room.grade(*SCRIPTS, PATH=path)
+        done = room.grade(*SCRIPTS, **only_broken)
         self.assertEqual(done.returncode, 2)
         self.assertRegex(done.stderr, r"(?s)\Agrade: no student.*no namespaces.*--no-sandbox")
         self.assertFalse(ran.exists() or (room.top / "out.json").exists())
-        done = room.grade(*SCRIPTS, "--no-sandbox", PATH=path)
+        done = room.grade(*SCRIPTS, "--no-sandbox")
         self.assertEqual((done.returncode, ran.exists()), (1, True))
         self.assertIn("runs with your permissions", done.stderr)
 
@@ -263,7 +327,8 @@ class Toolchains(InClassroom):
 
     def test_a_checkout_inside_a_toolchain_stays_hidden(self) -> None:
         sandbox = create_sandbox([ROOT / "class"]).reading([ROOT.parent, ROOT / "code"])
-        done = subprocess.run(sandbox.command(["ls"], ROOT), capture_output=True, check=True)
+        done = subprocess.run(sandbox.command(["ls"], ROOT, PROBE_LIMITS), capture_output=True,
+                              check=True)
         self.assertEqual(done.stdout, b"code\n")
 
 

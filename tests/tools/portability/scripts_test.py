@@ -19,7 +19,8 @@ as_macos.pretend()
 
 import program  # noqa: E402
 import system  # noqa: E402
-from execution import MB, Limits, execute  # noqa: E402
+from execution import execute  # noqa: E402
+from limits import MB, Limits  # noqa: E402
 from results import Status  # noqa: E402
 
 PYTHON = [sys.executable, "-B"]
@@ -62,7 +63,7 @@ class Grader(InFolder):
     def test_the_memory_of_a_child_counts_without_a_limit_on_the_address_space(self):
         execution = self.execute(["sh", "-c", '"$@"; true', "sh", *USES_100_MB])
         self.assertEqual(execution.stopped_by, Status.MEMORY_LIMIT)
-        self.assertEqual(execution.exceeded_limit(False)[0], Status.MEMORY_LIMIT)
+        self.assertEqual(execution.exceeded_limit(False).status, Status.MEMORY_LIMIT)
 
     def test_the_cpu_time_of_a_child_counts_toward_a_total(self):
         execution = self.execute(["sh", "-c", "(while :; do :; done); true"], cpu_seconds=0,
