@@ -32,6 +32,7 @@
 #include "raftd/datadir/new_beginning.h"
 #include "raftd/datadir/restore_marker.h"
 #include "raftd/datadir/revision_bump.h"
+#include "raftd/rpc/current_backup.h"
 
 namespace raft::service {
 namespace {
@@ -74,8 +75,20 @@ const char* remedy_for(const grpc::Status& status, const Login& login) {
                             : "Use a --user with the root role.";
 }
 
+std::unexpected<std::string> save_error(const Endpoint& endpoint, const Login& login, bool local,
+                                        const grpc::Status& status) {
+  const std::string& error = status.error_message();
+  std::string reason = reason_of(status) + "\n" + remedy_for(status, login);
+  if (error == backup_not_current || error == store::describe(store::Error::timeout).text) {
+    reason = local ? "the member has not caught up with a leader since it started, so it cannot "
+                     "serve its data.\nUse another member, or see docs/operations/recovery.md."
+                   : backup_not_current;
+  }
+  return std::unexpected(fmt::format("cannot get a backup from {}: {}", endpoint.url, reason));
+}
+
 // What a member tells goes to this file, and is durable when it is all there.
-Done download(const Endpoint& endpoint, const Login& login, const std::string& file) {
+Done download(const Endpoint& endpoint, const Login& login, bool local, const std::string& file) {
   const auto channel = channel_to(endpoint);
   if (!channel) return std::unexpected(channel.error());
   const auto token = log_in(*channel, login);
@@ -89,6 +102,17 @@ Done download(const Endpoint& endpoint, const Login& login, const std::string& f
   grpc::ClientContext context;
   if (!token->empty()) context.AddMetadata("token", *token);
   const auto stub = etcdserverpb::Maintenance::NewStub(*channel);
+  // Release 0.9 sends its local state if it has no leader, so do not take the member's word.
+  // Listing the alarms is a linearizable read that needs no permission for any key.
+  etcdserverpb::AlarmResponse current;
+  if (local) {
+    context.AddMetadata(local_backup_key, "true");
+  } else {
+    grpc::ClientContext read;
+    if (!token->empty()) read.AddMetadata("token", *token);
+    const grpc::Status status = stub->Alarm(&read, {}, &current);
+    if (!status.ok()) return save_error(endpoint, login, local, status);
+  }
   const auto pieces = stub->Snapshot(&context, {});
   etcdserverpb::SnapshotResponse piece;
   while (pieces->Read(&piece)) {
@@ -100,22 +124,37 @@ Done download(const Endpoint& endpoint, const Login& login, const std::string& f
     }
   }
   if (const grpc::Status status = pieces->Finish(); !status.ok()) {
-    return std::unexpected(fmt::format("cannot get a backup from {}: {}\n{}", endpoint.url,
-                                       reason_of(status), remedy_for(status, login)));
+    return save_error(endpoint, login, local, status);
+  }
+  // A load balancer may have sent the two calls to different members.
+  if (piece.header().revision() < current.header().revision()) {
+    return save_error(endpoint, login, local,
+                      {grpc::StatusCode::FAILED_PRECONDITION, backup_not_current});
   }
   return ::fsync(out.number()) == 0 ? Done{} : trouble("write to");
 }
 
-Done save(const Endpoint& endpoint, const Login& login, const std::string& file) {
+Done save(const Endpoint& endpoint, const Login& login, bool local, const std::string& file) {
+  std::error_code error;
+  if (local && std::filesystem::exists(file, error)) {
+    return std::unexpected(
+        file + " already exists, and may be newer than a local backup. Choose another name.");
+  }
   const std::string unfinished = file + ".part";
-  Done done = download(endpoint, login, unfinished);
+  Done done = download(endpoint, login, local, unfinished);
   if (done) {
     if (auto backup = read_backup(unfinished); !backup) done = std::unexpected(backup.error());
   }
-  std::error_code error;
+  error.clear();
   if (done) std::filesystem::rename(unfinished, file, error);
   if (error) done = std::unexpected(fmt::format("cannot write to {}: {}", file, error.message()));
   if (done) done = sync_parent_directory(file);
+  if (done && local) {
+    fmt::print(stderr,
+               "raftd: {} is a local backup. It has only the writes that {} has applied, and may "
+               "lack acknowledged ones.\n",
+               file, endpoint.url);
+  }
   if (done) return show(file);
   std::filesystem::remove(unfinished, error);
   return done;
@@ -251,7 +290,9 @@ int snapshot_command(const char* program, int count, char** words) {
 
   Endpoint endpoint;
   Login login;
-  CLI::App* const saves = command("save", "Download a backup from a running member");
+  CLI::App* const saves = command("save", "Download a current backup from a running member");
+  bool local = false;
+  saves->add_flag("--local", local, "Save this member's own data, which may be stale (no quorum)");
   add_endpoint(*saves, endpoint);
   add_login_options(*saves, login);
 
@@ -272,7 +313,7 @@ int snapshot_command(const char* program, int count, char** words) {
     typed.insert(typed.begin(), program);
     return ask_for_bump(file, told.directory, std::move(typed));
   }
-  const Done done = saves->parsed()   ? save(endpoint, login, file)
+  const Done done = saves->parsed()   ? save(endpoint, login, local, file)
                     : shows->parsed() ? show(file)
                                       : restore(file, told);
   if (done) return 0;

@@ -104,10 +104,12 @@ struct HashRequest {
   store::Revision revision = 0;  ///< 0: the latest
   bool linearizable = false;
 };
-/// The result is a Backup. It is linearizable if a leader is known, and otherwise has whatever this
-/// member has applied, because that may be all that is left of the cluster. After a restart the
-/// member must first catch up, because its state is only that of its last snapshot.
-struct BackupRequest {};
+/// The result is a Backup, which is linearizable by default.
+struct BackupRequest {
+  /// Take what this member has applied, which may be all that is left of the cluster. After a
+  /// restart it must still catch up first, because its state is only that of its last snapshot.
+  bool local = false;
+};
 
 /// What a caller must be allowed to do.
 enum class Privilege : std::uint8_t {

@@ -132,7 +132,11 @@ void RequestPath::advance(PendingRequest& request) {
 bool RequestPath::is_replaying() const { return starts_behind_ && !to_.barrier.passed_once(); }
 
 std::optional<Error> RequestPath::check_leader(const PendingRequest& request) const {
-  if (!request.context.require_leader) return std::nullopt;
+  // A backup waits for an election, but not at a member that has been cut off for longer.
+  const auto* const backup = std::get_if<BackupRequest>(&request.request);
+  const bool cut_off =
+      backup != nullptr && !backup->local && to_.leader_check.ends_streams(is_replaying());
+  if (!request.context.require_leader && !cut_off) return std::nullopt;
   return to_.leader_check.objection_to(request.request, is_replaying());
 }
 
@@ -168,7 +172,7 @@ bool RequestPath::must_catch_up(const PendingRequest& pending) const {
                           [](const TimeToLiveRequest&) { return true; },
                           [](const MemberChangeRequest&) { return true; },
                           [](const HashRequest& hash) { return hash.linearizable; },
-                          [&](const BackupRequest&) { return replaying || core_.raft.leader(); },
+                          [&](const BackupRequest& backup) { return !backup.local || replaying; },
                           [](const InspectRequest& inspect) { return inspect.linearizable; },
                           [](const auto&) { return false; }},
                     request);

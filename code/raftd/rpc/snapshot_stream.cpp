@@ -5,9 +5,21 @@
 #include <utility>
 #include <variant>
 
+#include "raftd/rpc/current_backup.h"
 #include "raftd/rpc/services.h"
 
 namespace raft::service {
+namespace {
+
+// After UNAVAILABLE, etcdctl would repeat the call forever, and never show the reason.
+grpc::Status backup_failure(store::Error error, bool local, bool require_leader) {
+  const bool unconfirmed =
+      error == store::Error::timeout || (error == store::Error::no_leader && !require_leader);
+  if (local || !unconfirmed) return status_of(error);
+  return {grpc::StatusCode::FAILED_PRECONDITION, backup_not_current};
+}
+
+}  // namespace
 
 SnapshotStream::SnapshotStream(Backend& backend, ClientCall& call)
     : runtime_(backend.runtime()), stop_(backend.streams_stop_token()), call_(call) {
@@ -15,14 +27,20 @@ SnapshotStream::SnapshotStream(Backend& backend, ClientCall& call)
     call_.finish(*this, status_of(store::Error::too_many_requests));
     return;
   }
-  runtime_.submit(member::BackupRequest{}, backend.context_of(call),
-                  [this](const member::Response& done) {
-                    if (!done.result) return call_.finish(*this, status_of(done.result.error()));
-                    bytes_.emplace(*std::get<member::Backup>(*done.result));
-                    set_header(done.header, *response_.mutable_header());
-                    response_.set_version(interface_version);
-                    write_next();
-                  });
+  const auto option = call.client_metadata().find(local_backup_key);
+  const bool local = option != call.client_metadata().end() && option->second == "true";
+  const member::RequestContext context = backend.context_of(call);
+  const bool require_leader = context.require_leader;
+  const auto start = [this, local, require_leader](const member::Response& done) {
+    if (!done.result) {
+      return call_.finish(*this, backup_failure(done.result.error(), local, require_leader));
+    }
+    bytes_.emplace(*std::get<member::Backup>(*done.result));
+    set_header(done.header, *response_.mutable_header());
+    response_.set_version(interface_version);
+    write_next();
+  };
+  runtime_.submit(member::BackupRequest{.local = local}, context, start);
 }
 
 // The last message is the digest of the others.

@@ -120,6 +120,40 @@ TEST(AnIsolatedMember, EndsItsStreamsAfterThreeElectionTimeouts) {
   }
 }
 
+store::Revision revision_of_backup(const Response& response) {
+  return std::get<Backup>(response.result.value())->store().revision();
+}
+
+TEST(AnIsolatedMember, GivesOnlyALocalBackup) {
+  TestCluster cluster;
+  Host& host = cluster.follower();
+  isolate(cluster, host);
+  cluster.put(*cluster.leader(), "k");
+  EXPECT_EQ(error_of(cluster.call(host, BackupRequest{})), Error::timeout);
+
+  // By now, no election can explain the missing leader.
+  const Responses later = cluster.submit(host, BackupRequest{});
+  cluster.run_for(Millis(100));
+  ASSERT_FALSE(later->empty());
+  EXPECT_EQ(error_of(later->front()), Error::no_leader);
+  EXPECT_EQ(revision_of_backup(cluster.call(host, BackupRequest{.local = true})), 1);
+}
+
+TEST(AnIsolatedLeader, GivesNoBackupWhileItStillBelievesThatItLeads) {
+  TestCluster cluster;
+  Host& host = *cluster.leader();
+  for (const Host& other : cluster.hosts()) cluster.cut(other, host, seconds(60));
+  EXPECT_EQ(error_of(cluster.call(host, BackupRequest{})), Error::timeout);
+}
+
+TEST(AShortOutage, DelaysABackupUntilItIsCurrent) {
+  TestCluster cluster;
+  Host& host = cluster.follower();
+  isolate(cluster, host, 3 * election_timeout(host));
+  const store::Revision written = cluster.put(*cluster.leader(), "k").header.revision;
+  EXPECT_EQ(revision_of_backup(cluster.call(host, BackupRequest{})), written);
+}
+
 TEST(AShortOutage, EndsNoStream) {
   TestCluster cluster;
   Host& host = cluster.follower();

@@ -118,14 +118,6 @@ class Backups(ACluster):
             self.save("backup")
         self.assertFalse([name for name in os.listdir(self.cluster.folder) if "backup" in name])
 
-    def test_a_restarted_member_without_a_leader_gives_no_stale_backup(self):
-        self.cluster.stop()
-        alone = self.cluster.members[1]
-        alone.start()
-        alone.wait_until_it_says("serving HTTP")
-        with self.assertRaisesRegex(RuntimeError, "cannot get a backup"):
-            self.save("backup")
-
 
 class TheMajorityIsLost(ACluster):
     """--force-new-cluster."""

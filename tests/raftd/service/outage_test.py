@@ -69,8 +69,8 @@ class OneMemberReturnsFirst(unittest.TestCase):
                 "MemberList": {"linearizable": True}, "MemberPromote": {"ID": 1},
                 "MoveLeader": {"targetID": 1}, "Alarm": {}, "AuthStatus": {}}.items()}
             calls |= {name: pool.submit(first_response, client, name, **request)
-                      for name, request in {"Watch": WATCH, "LeaseKeepAlive": {"ID": lease},
-                                            "Snapshot": {}}.items()}
+                      for name, request in {"Watch": WATCH,
+                                            "LeaseKeepAlive": {"ID": lease}}.items()}
             posts = {path: pool.submit(post, first, "/v3/" + path, **request) for path, request in {
                 "watch": {"create_request": {"key": b64("key")}}, "lease/keepalive": {"ID": lease},
                 "kv/range": {"key": b64("key")}, "election/observe": {"name": b64("election")},

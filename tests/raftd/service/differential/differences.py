@@ -87,5 +87,6 @@ NO_LEADER_WHILE_STARTING = Difference("`hasleader` during startup")
 NO_LEADER_WHILE_STOPPING = Difference("`hasleader` during shutdown")
 HTTP_RENEWALS = Difference("Renewals in one HTTP request")
 SNAPSHOT_FORMAT = Difference("Snapshot format")  # ../backup_test.py
+SNAPSHOT_WITHOUT_QUORUM = Difference("Snapshot without a quorum")  # ../current_backup_test.py
 DEFRAGMENT = Difference("Defragment")
 DOWNGRADE = Difference("Downgrade")
