@@ -129,6 +129,7 @@ grpc::Status apply_headers(const HttpRequest& request, grpc::ClientContext& cont
       return status_of(store::Error::invalid_auth_token);
     }
   }
+  context.AddMetadata(gateway_secret_key, gateway_secret());
   context.AddMetadata(gateway_connection_key, request.client);
   if (!request.connection.remote) context.AddMetadata(gateway_loopback_key, "true");
   if (request.connection.has_certificate) context.AddMetadata(gateway_certificate_key, "true");

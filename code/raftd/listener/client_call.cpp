@@ -1,10 +1,15 @@
 #include "raftd/listener/client_call.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <openssl/crypto.h>
+#include <openssl/rand.h>
 
+#include <array>
 #include <chrono>
 #include <utility>
 
+#include "raft/core/ensure.h"
 #include "raftd/base/log_line.h"
 #include "raftd/store/error.h"
 #include "raftd/tls/tls_relay.h"
@@ -24,6 +29,13 @@ bool is_loopback_peer(std::string_view name) {
   return name.starts_with("ipv4:127.") || name.starts_with("ipv6:%5B::1%5D:");
 }
 
+bool is_from_gateway(const grpc::CallbackServerContext& call) {
+  const auto sent = call.client_metadata().find(gateway_secret_key);
+  const std::string& secret = gateway_secret();
+  return sent != call.client_metadata().end() && sent->second.size() == secret.size() &&
+         CRYPTO_memcmp(sent->second.data(), secret.data(), secret.size()) == 0;
+}
+
 // Only an interceptor's factory learns the method of every call. This one creates no interceptor,
 // because gRPC would then pass each operation through its completion queue a second time.
 class CallStarter final : public grpc::experimental::ServerInterceptorFactoryInterface {
@@ -40,6 +52,15 @@ class CallStarter final : public grpc::experimental::ServerInterceptorFactoryInt
 };
 
 }  // namespace
+
+const std::string& gateway_secret() {
+  static const std::string secret = [] {
+    std::array<unsigned char, 16> random = {};
+    ensure(RAND_bytes(random.data(), random.size()) == 1, "a random device");
+    return fmt::format("{:02x}", fmt::join(random, ""));
+  }();
+  return secret;
+}
 
 std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface> make_call_starter() {
   return std::make_unique<CallStarter>();
@@ -146,7 +167,13 @@ void ClientCall::open(bool is_stream) {
   // gRPC can still be reading the requests of a relay that has closed.
   const bool disconnected = is_relay(connection_);
   over_network_ = disconnected || connection_.starts_with("ipv");
-  if (over_network_) {
+  const bool unknown = !over_network_ && !is_from_gateway(*this);
+  if (unknown) {
+    all_.address_warning_.log(fmt::format(
+        "rejected a call from '{}', which is not a TCP address or the HTTP gateway. Check that "
+        "raftd supports this version of gRPC",
+        connection_));
+  } else if (over_network_) {
     client_ = {.remote = !is_loopback_peer(connection_),
                .has_certificate = relayed && relayed->has_certificate};
   } else {
@@ -166,7 +193,7 @@ void ClientCall::open(bool is_stream) {
     ++open.calls;
     if (is_stream) ++open.streams;
     now = open;
-    past_limit_ = disconnected || all_.over_limit_.contains(connection_);
+    past_limit_ = disconnected || unknown || all_.over_limit_.contains(connection_);
   }
   if (is_stream && now.streams > ClientCalls::max_streams) {
     past_limit_ = true;

@@ -30,6 +30,11 @@ inline constexpr const char* gateway_connection_key = "raftd-connection";
 /// Likewise, the gateway sets these if its client is on loopback, or has a verified certificate.
 inline constexpr const char* gateway_loopback_key = "raftd-loopback";
 inline constexpr const char* gateway_certificate_key = "raftd-certificate";
+/// The gateway identifies itself by setting this to gateway_secret(). gRPC has no documented
+/// address for a call from within the process.
+inline constexpr const char* gateway_secret_key = "raftd-gateway";
+/// A random text that never leaves this process.
+const std::string& gateway_secret();
 
 /// Makes the context of each call, and learns of its end. For use from any thread.
 class ClientCalls final : public grpc::ContextAllocator {
@@ -71,6 +76,7 @@ class ClientCalls final : public grpc::ContextAllocator {
   ThrottledWarning stream_warning_;
   ThrottledWarning memory_warning_;
   ThrottledWarning anonymous_warning_;
+  ThrottledWarning address_warning_;
   std::atomic<std::int64_t> unfinished_ = 0;
   std::atomic<std::int64_t> being_served_ = 0;
 
@@ -130,7 +136,7 @@ class ClientCall final : public grpc::CallbackServerContext {
   Admission::Holding held_;
   bool over_network_ = false;
   bool is_stream_ = false;
-  bool past_limit_ = false;  // on connections or streams, so every `hold` fails
+  bool past_limit_ = false;  // or from an unknown address, so every `hold` fails
   bool refused_ = false;
   bool delays_shutdown_ = false;
   bool counts_as_served_ = true;
