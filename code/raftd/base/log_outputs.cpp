@@ -13,11 +13,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <future>
 #include <list>
 #include <mutex>
 #include <system_error>
 #include <thread>
 #include <utility>
+#include <vector>
 
 #include "raftd/base/log_line.h"
 
@@ -71,12 +73,12 @@ class LogOutput {
 
   void wait_unless_behind(Deadline deadline) {
     std::unique_lock lock(mutex_);
-    if (!behind_) behind_ = !drained_.wait_until(lock, deadline, [this] { return queue_.empty(); });
+    if (!behind_) behind_ = !wait_until_drained(lock, deadline);
   }
 
   void flush(Deadline deadline) {
     std::unique_lock lock(mutex_);
-    drained_.wait_until(lock, deadline, [this] { return queue_.empty(); });
+    wait_until_drained(lock, deadline);
   }
 
  private:
@@ -84,6 +86,16 @@ class LogOutput {
     std::string text;
     std::uint64_t count;  // the lines that go unreported if this one is lost
   };
+
+  // A condition variable could time this wait by the wall clock (base/sleep.h).
+  bool wait_until_drained(std::unique_lock<std::mutex>& lock, Deadline deadline) {
+    if (queue_.empty()) return true;
+    const std::future<void> drained = waiters_.emplace_back().get_future();
+    lock.unlock();
+    drained.wait_until(deadline);
+    lock.lock();
+    return drained.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
+  }
 
   // This function and the next need the lock.
   void enqueue(Line line) {
@@ -114,15 +126,16 @@ class LogOutput {
       if (written && queue_.empty()) report_dropped();
       if (!queue_.empty()) continue;
       behind_ = false;
-      drained_.notify_all();
+      for (std::promise<void>& waiter : waiters_) waiter.set_value();
+      waiters_.clear();
     }
   }
 
   const int file_;
   std::mutex mutex_;  // guards the rest
   std::condition_variable queued_;
-  std::condition_variable drained_;
-  std::deque<Line> queue_;  // the first is being written
+  std::vector<std::promise<void>> waiters_;  // for the queue to drain
+  std::deque<Line> queue_;                   // the first is being written
   std::size_t queued_bytes_ = 0;
   std::uint64_t dropped_ = 0;  // since the last report
   bool behind_ = false;        // a wait has timed out, and the queue has not been empty since

@@ -4,11 +4,11 @@
 #include <grpcpp/grpcpp.h>
 
 #include <chrono>
-#include <condition_variable>
 #include <future>
-#include <mutex>
 #include <stop_token>
 #include <utility>
+
+#include "raftd/base/sleep.h"
 
 namespace raft::service {
 namespace {
@@ -37,12 +37,9 @@ std::jthread start_callback_waker(std::shared_ptr<grpc::Channel> channel) {
   if (!callback_threads_sleep) return {};
   return std::jthread([target = std::move(channel)](const std::stop_token& stop) {
     grpc::GenericStub stub(target);
-    std::mutex mutex;
-    std::unique_lock lock(mutex);
-    std::condition_variable_any stopping;
     while (!stop.stop_requested()) {
       call_health_service(stub);
-      stopping.wait_for(lock, stop, std::chrono::milliseconds(500), [] { return false; });
+      sleep_unless_stopped(stop, std::chrono::milliseconds(500));
     }
   });
 }

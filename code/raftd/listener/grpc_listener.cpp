@@ -12,16 +12,15 @@
 #include <boost/asio/post.hpp>
 #include <cerrno>
 #include <chrono>
-#include <condition_variable>
 #include <cstdint>
 #include <future>
 #include <limits>
-#include <mutex>
 #include <set>
 #include <system_error>
 #include <utility>
 
 #include "raftd/base/log_line.h"
+#include "raftd/base/sleep.h"
 #include "raftd/http2/callback_waker.h"
 #include "raftd/http2/first_request.h"
 #include "raftd/listener/client_call.h"
@@ -258,9 +257,6 @@ void GrpcListener::give_to_grpc(int socket, const std::string& received) {
 void GrpcListener::watch_for_floods(const std::stop_token& stop, CallStatistics statistics) {
   using std::chrono::milliseconds;
   Cancellations cancellations;
-  std::mutex mutex;
-  std::unique_lock lock(mutex);
-  std::condition_variable_any stopping;
   while (!stop.stop_requested()) {
     const Clock::time_point now = Clock::now();
     if (auto sample = statistics.news()) {
@@ -271,7 +267,7 @@ void GrpcListener::watch_for_floods(const std::stop_token& stop, CallStatistics 
     // With many connections a sample takes long: then the next one waits longer.
     const auto pause = std::clamp<Clock::duration>(20 * (Clock::now() - now), milliseconds(50),
                                                    milliseconds(2000));
-    stopping.wait_for(lock, stop, pause, [] { return false; });
+    sleep_unless_stopped(stop, pause);
   }
 }
 

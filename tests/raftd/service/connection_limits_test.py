@@ -18,6 +18,7 @@ import time
 import unittest
 
 from cluster import PATIENCE, b64, wait_until
+from faulty_machine import FaultyMachine
 from light_client import CONTINUATION, DATA, HEADERS, RST_STREAM, Connection, field, frame
 from single_member import MEBIBYTE, SingleMember, etcdrpc, grpc, post, read_until
 
@@ -174,6 +175,11 @@ class Streams(SingleMember):
                                                for stream in range(1, 10_000, 2)))
         self.member.wait_until_it_says("calls are incomplete")
         self.put(bystander, b"key")
+
+    def test_setting_the_clock_back_does_not_pause_the_watch_for_floods(self):
+        """The kernel's clock is an hour behind the one that the member read before each wait."""
+        FaultyMachine(self.member).set_clock(3600)
+        self.test_calls_whose_request_never_arrives_are_bounded_across_connections()
 
 
 class Tls(SingleMember):

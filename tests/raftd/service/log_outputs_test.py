@@ -16,6 +16,7 @@ import unittest
 from pathlib import Path
 
 from cluster import PATIENCE, Cluster, b64, wait_until
+from faulty_machine import FaultyMachine
 
 RAFTD = os.path.abspath(sys.argv[1])
 FAILED = "KV/Range from"  # in the debug line for a request that has failed
@@ -80,6 +81,13 @@ class LogOutputs(unittest.TestCase):
             _, writer = self.pipe()
             fill(writer.fileno())
             self.check_serves_and_stops(stream, **{stream: writer})
+
+    def test_a_full_pipe_when_the_clock_is_set_back(self):
+        """The kernel's clock is an hour behind the one that the member read before each wait."""
+        FaultyMachine(self.member).set_clock(3600)
+        _, writer = self.pipe()
+        fill(writer.fileno())
+        self.check_serves_and_stops("stderr", stderr=writer, env=os.environ | self.member.variables)
 
     def test_a_full_socket_such_as_the_journals(self):
         _, writer = map(self.enterContext, socket.socketpair())
