@@ -7,14 +7,18 @@
 #include <openssl/rand.h>
 #include <openssl/x509v3.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <CLI/CLI.hpp>
 #include <cerrno>
 #include <cstdint>
 #include <cstdio>
+#include <cstdlib>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <system_error>
+#include <utility>
 
 #include "raft/core/ensure.h"
 #include "raft/net/marker_file.h"
@@ -51,8 +55,9 @@ void add(X509& certificate, X509& issuer, int kind, const std::string& value) {
 }
 
 // What all certificates have; it is still to be signed.
-Signed begin(const std::string& name, int days) {
-  Signed made{Owned<X509>(X509_new()), Owned<EVP_PKEY>(EVP_EC_gen("P-256"))};
+Signed begin(const std::string& name, int days, Owned<EVP_PKEY> key = {}) {
+  if (!key) key.reset(EVP_EC_gen("P-256"));
+  Signed made{Owned<X509>(X509_new()), std::move(key)};
   X509& one = *made.certificate;
   std::uint64_t serial = 0;
   ensure(made.key && RAND_bytes(reinterpret_cast<unsigned char*>(&serial), sizeof serial) == 1,
@@ -70,7 +75,7 @@ Signed begin(const std::string& name, int days) {
 
 void sign(X509& certificate, const Signed& authority) {
   X509_set_issuer_name(&certificate, X509_get_subject_name(authority.certificate.get()));
-  X509_sign(&certificate, authority.key.get(), EVP_sha256());
+  X509_sign(&certificate, authority.key.get(), nullptr);  // the default digest for the key
 }
 
 Signed make_authority() {
@@ -105,31 +110,88 @@ Signed make_certificate(const std::string& name, const std::string& hosts,
 
 // ---- files
 
-std::expected<void, std::string> write(const std::string& path, mode_t mode, auto print) {
-  ::remove(path.c_str());
-  const mode_t before = ::umask(0777 & ~mode);
-  const Owned<std::FILE> file(std::fopen(path.c_str(), "wx"));
-  ::umask(before);
-  if (file && print(file.get()) == 1 && std::fflush(file.get()) == 0) return {};
-  return std::unexpected(
-      fmt::format("cannot write {}: {}", path, std::generic_category().message(errno)));
+struct PemFile {
+  std::string path;
+  mode_t mode;
+  std::function<int(std::FILE*)> print;
+};
+
+PemFile key_file(const Signed& one, const std::string& path) {
+  return {path + ".key", 0600, [key = one.key.get()](std::FILE* file) {
+            return PEM_write_PrivateKey(file, key, nullptr, nullptr, 0, nullptr, nullptr);
+          }};
 }
 
-std::expected<void, std::string> write(const Signed& one, const std::string& path) {
-  const auto key = write(path + ".key", 0600, [&](std::FILE* file) {
-    return PEM_write_PrivateKey(file, one.key.get(), nullptr, nullptr, 0, nullptr, nullptr);
-  });
-  if (!key) return key;
-  return write(path + ".crt", 0644,
-               [&](std::FILE* file) { return PEM_write_X509(file, one.certificate.get()); });
+PemFile certificate_file(const Signed& one, const std::string& path) {
+  return {path + ".crt", 0644, [certificate = one.certificate.get()](std::FILE* file) {
+            return PEM_write_X509(file, certificate);
+          }};
+}
+
+// Replaces no file until all are written, so that a full disk costs no key.
+std::expected<void, std::string> write(const std::vector<PemFile>& files) {
+  std::vector<std::string> temporaries;
+  const auto fail = [&](const std::string& path) {
+    const std::string reason = std::generic_category().message(errno);
+    for (const std::string& temporary : temporaries) ::unlink(temporary.c_str());
+    return std::unexpected(fmt::format("cannot write {}: {}", path, reason));
+  };
+  for (const auto& [path, mode, print] : files) {
+    std::string temporary = path + ".XXXXXX";
+    const int descriptor = ::mkstemp(temporary.data());
+    if (descriptor < 0) return fail(path);
+    temporaries.push_back(std::move(temporary));
+    const Owned<std::FILE> file(::fdopen(descriptor, "w"));
+    const bool written = file && print(file.get()) == 1 && std::fflush(file.get()) == 0;
+    if (!written || ::fsync(descriptor) != 0) return fail(path);
+    ::fchmod(descriptor, mode);  // some file systems have no modes
+  }
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    if (::rename(temporaries[i].c_str(), files[i].path.c_str()) != 0) return fail(files[i].path);
+  }
+  return {};
 }
 
 Signed read(const std::string& path) {
-  const Owned<std::FILE> certificate(std::fopen((path + ".crt").c_str(), "r"));
-  const Owned<std::FILE> key(std::fopen((path + ".key").c_str(), "r"));
-  if (!certificate || !key) return {};
-  return {Owned<X509>(PEM_read_X509(certificate.get(), nullptr, nullptr, nullptr)),
-          Owned<EVP_PKEY>(PEM_read_PrivateKey(key.get(), nullptr, nullptr, nullptr))};
+  Signed one;
+  if (const Owned<std::FILE> file{std::fopen((path + ".crt").c_str(), "r")}) {
+    one.certificate.reset(PEM_read_X509(file.get(), nullptr, nullptr, nullptr));
+  }
+  if (const Owned<std::FILE> file{std::fopen((path + ".key").c_str(), "r")}) {
+    one.key.reset(PEM_read_PrivateKey(file.get(), nullptr, nullptr, nullptr));
+  }
+  return one;
+}
+
+bool is_key_pair(const Signed& one) {
+  return one.certificate && one.key &&
+         X509_check_private_key(one.certificate.get(), one.key.get()) == 1;
+}
+
+// A dangling link counts, because its target may be on a volume that is not mounted yet.
+std::expected<bool, std::string> is_taken(const std::string& path) {
+  std::error_code ignored;
+  return net::file_exists(path).transform(
+      [&](bool exists) { return exists || std::filesystem::is_symlink(path, ignored); });
+}
+
+// PATH.crt may be replaced only if the CA signed it, and PATH.key only if it is that one's key.
+std::expected<void, std::string> check_renewable(const std::string& path, const Signed& authority,
+                                                 const std::string& authority_path) {
+  const Signed old = read(path);
+  const bool issued =
+      old.certificate && X509_verify(old.certificate.get(), authority.key.get()) == 1;
+  for (const auto& [file, renewable] :
+       {std::pair(path + ".key", issued && is_key_pair(old)), std::pair(path + ".crt", issued)}) {
+    const auto taken = is_taken(file);
+    if (!taken) return std::unexpected(taken.error());
+    if (!*taken || renewable) continue;
+    return std::unexpected(fmt::format(
+        "{0} exists, but the directory has no CA that issued it. Nothing was changed. To renew it, "
+        "restore its CA as {1}.crt and {1}.key. Otherwise, move it away or use an empty directory.",
+        file, authority_path));
+  }
+  return {};
 }
 
 std::string as_alternatives(const std::vector<std::string>& hosts) {
@@ -159,15 +221,15 @@ std::expected<void, std::string> make_certificates(const std::string& directory,
   ::mkdir(directory.c_str(), 0700);  // writing tells whether it is there
   const std::string authority_path = directory + "/ca";
   Signed authority = read(authority_path);
-  const auto has_certificate = net::file_exists(authority_path + ".crt");
+  const auto has_certificate = is_taken(authority_path + ".crt");
   if (!has_certificate) return std::unexpected(has_certificate.error());
-  const auto has_key = net::file_exists(authority_path + ".key");
+  const auto has_key = is_taken(authority_path + ".key");
   if (!has_key) return std::unexpected(has_key.error());
+  std::vector<PemFile> files;
   if (!*has_certificate && !*has_key) {
     authority = make_authority();
-    if (auto written = write(authority, authority_path); !written) return written;
-  } else if (!authority.certificate || !authority.key ||
-             X509_check_private_key(authority.certificate.get(), authority.key.get()) != 1) {
+    files = {key_file(authority, authority_path), certificate_file(authority, authority_path)};
+  } else if (!is_key_pair(authority)) {
     return std::unexpected(fmt::format(
         "{0}.crt and {0}.key must be a CA certificate and its key, in PEM format, but one is "
         "missing, unreadable or does not match. Nothing was changed. Restore both files, or use "
@@ -175,26 +237,40 @@ std::expected<void, std::string> make_certificates(const std::string& directory,
         authority_path));
   }
   const Signed member = make_certificate("member", as_alternatives(hosts), authority);
-  if (auto written = write(member, directory + "/member"); !written) return written;
-  return write(make_certificate("root", "", authority), directory + "/root");
+  const Signed root = make_certificate("root", "", authority);
+  for (const auto& [one, path] :
+       {std::pair(&member, directory + "/member"), std::pair(&root, directory + "/root")}) {
+    if (auto checked = check_renewable(path, authority, authority_path); !checked) return checked;
+    files.push_back(key_file(*one, path));
+    files.push_back(certificate_file(*one, path));
+  }
+  return write(files);
 }
 
 std::expected<void, std::string> make_self_signed(const TlsFiles& files,
                                                   const std::vector<std::string>& hosts,
                                                   std::uint32_t years) {
   const std::string path = files.certificate.substr(0, files.certificate.rfind('.'));
-  const Signed before = read(path);
+  Signed before = read(path);
   if (before.certificate && before.key &&
       X509_cmp_current_time(X509_get0_notAfter(before.certificate.get())) > 0) {
     return {};
   }
+  const auto has_key = is_taken(files.key);
+  if (!has_key) return std::unexpected(has_key.error());
+  if (*has_key && !before.key) {
+    return std::unexpected(fmt::format(
+        "cannot read a PEM private key from {}. Restore it, or delete it to generate a new one",
+        files.key));
+  }
   std::error_code error;
   std::filesystem::create_directories(path.substr(0, path.rfind('/')), error);
-  Signed made = begin("a member by itself", static_cast<int>(years) * 365);
+  Signed made = begin("a member by itself", static_cast<int>(years) * 365, std::move(before.key));
   X509& one = *made.certificate;
   add(one, one, NID_subject_alt_name, as_alternatives(hosts));
   sign(one, made);
-  return write(made, path);
+  if (*has_key) return write({certificate_file(made, path)});
+  return write({key_file(made, path), certificate_file(made, path)});
 }
 
 int certs_command(int count, char** words) {

@@ -13,14 +13,15 @@
 namespace raft::service {
 
 /// Writes ca.crt, ca.key, member.crt, member.key, root.crt and root.key into the directory, which
-/// is made if it is not there. An authority that is there already is used again.
+/// is made if it is not there. An authority that is there already is used again. It replaces
+/// only certificates that this CA signed, and their keys.
 /// @param hosts  where the members are reached besides this machine: names or numbers
 /// @return or why not
 std::expected<void, std::string> make_certificates(const std::string& directory,
                                                    const std::vector<std::string>& hosts);
 
 /// Makes the certificate that a member signs itself, if there is none in its place, or none that is
-/// still good.
+/// still good. An existing key is used again.
 /// @param hosts  where the member is reached besides this machine
 /// @return or why not
 std::expected<void, std::string> make_self_signed(const TlsFiles& files,

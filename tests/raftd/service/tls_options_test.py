@@ -15,9 +15,10 @@ import tempfile
 import unittest
 import urllib.error
 import urllib.request
+from pathlib import Path
 
 from cluster import PATIENCE, Cluster, Member, environment, free_ports
-from secure_cluster import certificates
+from secure_cluster import Authority, certificates
 
 RAFTD = os.path.abspath(sys.argv[1])
 
@@ -116,6 +117,30 @@ class SelfSigned(OneMember):
         self.member.start()
         self.member.wait_until_it_says("serving HTTP")
         self.assertEqual(ssl.get_server_certificate(("127.0.0.1", self.ports()[0])), shown)
+
+    def test_a_renewal_keeps_the_key(self):
+        key = Path(self.folder, "data/certs/clients.key")
+        certificate = key.with_suffix(".crt")
+        self.start("--auto-tls", "--data-dir", "data")
+        self.member.stop()
+        expired = Authority(os.path.join(self.folder, "issued"), self.made).sign(
+            "old", end="20210101000000Z", key=("ed25519",))
+        for change in (certificate.unlink,
+                       lambda: (shutil.copy(expired + ".key", key),
+                                shutil.copy(expired + ".crt", certificate))):
+            change()
+            before = key.read_bytes()
+            self.member.start()
+            self.member.wait_until_it_says("serving HTTP")
+            # This verifies the dates and the signature.
+            ssl.get_server_certificate(("127.0.0.1", self.ports()[0]), ca_certs=certificate)
+            self.member.stop()
+            self.assertEqual(key.read_bytes(), before)
+        key.write_text("not a key", encoding="ascii")
+        self.member.start()
+        self.assertEqual(self.member.ended(), 1)
+        self.assertIn("cannot read a PEM private key from data/certs/", self.member.log())
+        self.assertEqual(key.read_text(encoding="ascii"), "not a key")
 
     def test_what_it_writes_is_its_own_and_insecure_is_said_aloud(self):
         self.start("--auto-tls", "--insecure", "--data-dir", "data", "--trace", "data/trace")

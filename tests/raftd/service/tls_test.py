@@ -14,6 +14,7 @@ import sys
 import tempfile
 import threading
 import unittest
+from pathlib import Path
 
 from cluster import PATIENCE, Member, free_ports
 from secure_cluster import SecureCluster, certificates
@@ -192,6 +193,60 @@ class Certificates(unittest.TestCase):
             self.assertIn("Restore both files", done.stderr)
             with open(self.made("ca.crt"), "rb") as file:
                 self.assertEqual(file.read(), ca)
+
+    def contents(self):
+        return {file.name: os.readlink(file) if file.is_symlink() else file.read_bytes()
+                for file in Path(self.made("")).iterdir()}
+
+    def check_certs_changes_nothing(self, reason, launcher=()):
+        before = self.contents()
+        done = subprocess.run([*launcher, RAFTD, "certs", os.path.join(self.folder, "certs")],
+                              check=False, capture_output=True, encoding="utf-8", timeout=PATIENCE)
+        self.assertEqual(done.returncode, 1)
+        self.assertIn(reason, done.stderr)
+        self.assertEqual(self.contents(), before)
+
+    def test_certs_overwrites_nothing_that_its_ca_did_not_issue(self):
+        other = certificates(RAFTD, os.path.join(self.folder, "other"))
+        for name in ("member.key", "member.crt", "root.key", "root.crt"):
+            with self.subTest(name, beside="the CA"):
+                own = Path(self.made(name)).read_bytes()
+                shutil.copy(other(name), self.made(name))
+                self.check_certs_changes_nothing("no CA that issued it")
+                Path(self.made(name)).write_bytes(own)
+        with self.subTest(beside="another CA"):
+            for name in ("ca.crt", "ca.key"):
+                shutil.copy(other(name), self.made(name))
+            self.check_certs_changes_nothing("member.key exists")
+        for name in ("member.key", "member.crt", "root.key", "root.crt"):
+            with self.subTest(name, beside="nothing"):
+                shutil.rmtree(self.made(""))
+                os.mkdir(self.made(""))
+                shutil.copy(other(name), self.made(name))
+                self.check_certs_changes_nothing(name + " exists")
+
+    def test_certs_does_not_replace_a_dangling_link_to_a_key(self):
+        for name in ("ca.key", "member.key", "root.key"):
+            with self.subTest(name):
+                shutil.rmtree(self.made(""))
+                os.mkdir(self.made(""))
+                os.symlink("../not-mounted/" + name, self.made(name))
+                self.check_certs_changes_nothing(name)
+
+    def test_certs_keeps_the_old_keys_if_it_cannot_write(self):
+        self.check_certs_changes_nothing(
+            "cannot write", ["sh", "-c", 'trap "" XFSZ; ulimit -f 0; exec "$@"', "sh"])
+
+    def test_certs_renews_what_its_ca_issued(self):
+        for missing in ((), ("member.key",), ("member.key", "member.crt")):
+            before = self.contents()
+            for name in missing:
+                os.remove(self.made(name))
+            certificates(RAFTD, self.made(""))
+            changed = {name for name, bytes_ in self.contents().items() if bytes_ != before[name]}
+            self.assertEqual(changed, {"member.crt", "member.key", "root.crt", "root.key"})
+            self.assertEqual(os.stat(self.made("member.key")).st_mode & 0o777, 0o600)
+            self.assertEqual(os.stat(self.made("member.crt")).st_mode & 0o777, 0o644)
 
     def test_certs_does_not_take_an_unreachable_ca_for_a_missing_one(self):
         for name in ("ca.crt", "ca.key"):
