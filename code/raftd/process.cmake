@@ -10,8 +10,7 @@ endif()
 # What reads what anybody may have written: options, tokens, HTTP. It knows nothing of gRPC, so that
 # the fuzzers can do without.
 set(OPTION_SOURCES app/load_config.cpp app/option_help.cpp app/option_table.cpp
-  app/option_value.cpp app/options.cpp app/unsupported_options.cpp listener/listen_urls.cpp
-  tls/certificate_dates.cpp)
+  app/option_value.cpp app/options.cpp app/unsupported_options.cpp listener/listen_urls.cpp)
 set(INPUT_SOURCES app/config_file.cpp app/plain_yaml.cpp base/duration.cpp
   base/log_line.cpp datadir/identity.cpp http/http_connection.cpp http/http_listener.cpp
   http/http_tls.cpp listener/acceptor.cpp listener/client_protocol.cpp

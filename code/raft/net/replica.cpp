@@ -24,6 +24,7 @@
 #include "raft/net/replica_directory.h"
 #include "raft/net/replica_files.h"
 #include "raft/net/replica_options.h"
+#include "raft/net/replica_tls.h"
 #include "raft/net/request_queue.h"
 
 namespace raft::net {
@@ -49,7 +50,7 @@ class Replica::Impl {
   Impl(ReplicaOptions options, ReplicaCore core, ReplicaAdmission admission, storage::FileDisk log);
   ~Impl() { stop(); }
 
-  std::expected<void, std::string> start(const std::vector<Address>& ips, TlsProvider tls);
+  std::expected<void, std::string> start(const std::vector<Address>& ips, ReplicaTls tls);
   void submit(Request request, Callback done);
   Result call(Request request);
   ReplicaStatus status();
@@ -59,6 +60,7 @@ class Replica::Impl {
   PeerTransport::Handlers handlers();
   std::expected<Access, std::string> admit(const Inbound& inbound);
   void stop_if_replaced();
+  void tick();
   bool turn();
   void submit_queued();
   void record_clean_stop();
@@ -73,6 +75,7 @@ class Replica::Impl {
   std::optional<ReplicaAdmission> admission_;  // holds the directory's lock
   std::atomic<bool> disk_failed_ = false;
   std::optional<DiskThread> disk_;
+  ReplicaTls tls_;
   std::optional<PeerTransport> transport_;
   std::vector<RequestQueue::Item> taken_;  // a member, so that its capacity is reused
   IdTable<Callback> callbacks_{0};
@@ -94,12 +97,13 @@ Replica::Impl::Impl(ReplicaOptions options, ReplicaCore core, ReplicaAdmission a
 }
 
 std::expected<void, std::string> Replica::Impl::start(const std::vector<Address>& ips,
-                                                      TlsProvider tls) {
+                                                      ReplicaTls tls) {
+  tls_ = std::move(tls);
   transport_.emplace(loop_,
                      TransportOptions{.cluster = owner_of(options_).cluster,
                                       .self = options_.id,
                                       .versions = {.max = incarnations_version},
-                                      .tls = std::move(tls)},
+                                      .tls = tls_.provider()},
                      handlers());
   transport_->set_hello_payload(admission_->hello_payload());
   transport_->set_incarnations(admission_->incarnations().known().encode());
@@ -109,7 +113,7 @@ std::expected<void, std::string> Replica::Impl::start(const std::vector<Address>
   running_ = true;
   loop_.post([this] { thread_ = std::this_thread::get_id(); });
   loop_.start({.tick_interval = tick_interval(options_),
-               .on_tick = [this] { core_.tick(); },
+               .on_tick = [this] { tick(); },
                .on_turn = [this] { return turn(); },
                .on_missed_ticks = [this](std::uint64_t count) { core_.missed_ticks(count); }});
   return {};
@@ -164,6 +168,11 @@ void Replica::Impl::submit_queued() {
     }
   }
   taken_.clear();
+}
+
+void Replica::Impl::tick() {
+  core_.tick();
+  for (std::string& message : tls_.poll()) log(std::move(message));
 }
 
 bool Replica::Impl::turn() {
@@ -259,12 +268,8 @@ std::expected<std::unique_ptr<Replica>, std::string> Replica::start(const Replic
   if (!settings) return std::unexpected("invalid options: " + settings.error());
   const auto ips = resolve_listen_address(options);
   if (!ips) return std::unexpected(ips.error());
-  TlsProvider tls;
-  if (options.tls) {
-    const auto context = load_tls_context(*options.tls);
-    if (!context) return std::unexpected(context.error());
-    tls = [shared = *context] { return shared; };
-  }
+  auto tls = ReplicaTls::load(options.tls);
+  if (!tls) return std::unexpected(tls.error());
   const storage::LogOwner owner = settings->log.owner;
   auto directory = ReplicaDirectory::open(options.directory, owner, settings->initial);
   if (!directory) return std::unexpected(directory.error());
@@ -277,7 +282,7 @@ std::expected<std::unique_ptr<Replica>, std::string> Replica::start(const Replic
   if (!admission) return std::unexpected(admission.error());
   auto impl = std::make_unique<Impl>(options, *std::move(core), *std::move(admission),
                                      std::move(directory->log));
-  const auto started = impl->start(*ips, std::move(tls));
+  const auto started = impl->start(*ips, *std::move(tls));
   if (!started) return std::unexpected(started.error());
   return std::unique_ptr<Replica>(new Replica(std::move(impl)));
 } catch (const std::bad_alloc&) {

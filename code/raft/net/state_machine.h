@@ -17,7 +17,9 @@ class StateMachine {
 
   /// Applies a committed command and returns its result. It must be deterministic: no clock, no
   /// random numbers, no I/O that can differ between replicas. Report an invalid command in the
-  /// result, because every replica applies it, and applies it again after a restart.
+  /// result, because every replica applies it, and applies it again after a restart. A newer
+  /// version would then execute a command that this one refused, so propose a new command only
+  /// once every replica knows it.
   virtual std::string apply(std::string_view command) = 0;
   /// Answers a read without changing the state.
   virtual std::string query(std::string_view request) const = 0;

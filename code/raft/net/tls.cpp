@@ -4,17 +4,15 @@
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
-#include <unistd.h>
 
 #include <array>
-#include <atomic>
-#include <cstdlib>
 #include <system_error>
-#include <thread>
 #include <utility>
 
 #include "raft/core/ensure.h"
 #include "raft/net/address.h"
+#include "raft/net/openssl_use.h"
+#include "raft/net/tls_context.h"
 #include "raft/net/tls_session.h"
 
 namespace raft::net {
@@ -23,33 +21,6 @@ namespace {
 // gRPC closes a connection that does not negotiate h2. Offering it as the second choice lets both
 // sides get far enough to report that the protocols differ.
 constexpr std::array<unsigned char, 8> alpn_protocols = {4, 'r', 'a', 'f', 't', 2, 'h', '2'};
-
-// OpenSSL frees its global state when the process exits. A replica can still be running then, if it
-// is a global variable or the program calls exit(). Its thread therefore holds an OpenSslUse around
-// each use of OpenSSL, and does nothing if that is false.
-class OpenSslUse {
- public:
-  OpenSslUse() { ++users_; }
-  ~OpenSslUse() { --users_; }
-  OpenSslUse(const OpenSslUse&) = delete;
-  OpenSslUse& operator=(const OpenSslUse&) = delete;
-
-  explicit operator bool() const { return !exiting_; }
-
-  // Call this after OpenSSL has registered its own exit handler, so that ours runs first.
-  static void end_at_exit() {
-    static const pid_t process = ::getpid();
-    [[maybe_unused]] static const int registered = std::atexit([] {
-      if (::getpid() != process) return;  // a forked child has no thread to wait for
-      exiting_ = true;
-      while (users_ > 0) std::this_thread::yield();
-    });
-  }
-
- private:
-  static inline std::atomic<int> users_ = 0;
-  static inline std::atomic<bool> exiting_ = false;
-};
 
 void free_context(SSL_CTX* context) {
   if (const OpenSslUse use; use) SSL_CTX_free(context);
@@ -68,12 +39,30 @@ int select_protocol(SSL*, const unsigned char** selected, unsigned char* size,
   return result == OPENSSL_NPN_NEGOTIATED ? SSL_TLSEXT_ERR_OK : SSL_TLSEXT_ERR_NOACK;
 }
 
-std::string take_openssl_error() {
-  const unsigned long error = ERR_get_error();
-  ERR_clear_error();
-  if (ERR_SYSTEM_ERROR(error)) return std::generic_category().message(ERR_GET_REASON(error));
-  const char* const reason = ERR_reason_error_string(error);
-  return reason != nullptr ? reason : "unknown error";
+std::unexpected<std::string> invalid_pem(const std::string& file, const std::string& what) {
+  return std::unexpected(file + ": cannot read a PEM " + what +
+                         ". Check that the file is complete and not encrypted");
+}
+
+std::expected<void, std::string> use_key_pair(SSL_CTX* context, const TlsCertificates& files,
+                                              const TlsPem& pem) {
+  const std::vector<X509Pointer> chain = parse_certificates(pem.certificate);
+  if (chain.empty()) return invalid_pem(files.certificate, "certificate");
+  const KeyPointer key = parse_private_key(pem.key);
+  if (!key) return invalid_pem(files.key, "private key");
+  if (X509_check_private_key(chain.front().get(), key.get()) != 1) {
+    ERR_clear_error();
+    return std::unexpected(files.key + " is not the key of the certificate in " +
+                           files.certificate);
+  }
+  bool usable = SSL_CTX_use_certificate(context, chain.front().get()) == 1 &&
+                SSL_CTX_use_PrivateKey(context, key.get()) == 1;
+  for (std::size_t i = 1; usable && i < chain.size(); ++i) {
+    usable = SSL_CTX_add1_chain_cert(context, chain[i].get()) == 1;
+  }
+  if (usable) return {};
+  return std::unexpected("cannot use the certificate in " + files.certificate + ": " +
+                         take_tls_error() + ". Issue a new one");
 }
 
 std::optional<std::string> host_in(const GENERAL_NAME& name) {
@@ -95,15 +84,28 @@ std::optional<std::string> host_in(const GENERAL_NAME& name) {
 
 }  // namespace
 
+std::string take_tls_error() {
+  const char* detail = "";
+  const unsigned long error = ERR_get_error_all(nullptr, nullptr, nullptr, &detail, nullptr);
+  const char* const reason =
+      ERR_GET_LIB(error) == ERR_LIB_USER ? detail : ERR_reason_error_string(error);
+  std::string text = reason != nullptr ? reason : "unknown error";
+  ERR_clear_error();
+  return ERR_SYSTEM_ERROR(error) ? std::generic_category().message(ERR_GET_REASON(error)) : text;
+}
+
 std::expected<TlsContext, std::string> load_tls_context(const TlsCertificates& files) {
-  const auto cannot_load = [](const std::string& what, const std::string& file) {
-    return std::unexpected("cannot load the " + what + " '" + file + "': " + take_openssl_error());
-  };
+  return read_pem_files(files).and_then(
+      [&](const TlsPem& pem) { return make_tls_context(files, pem); });
+}
+
+std::expected<TlsContext, std::string> make_tls_context(const TlsCertificates& files,
+                                                        const TlsPem& pem) {
   ERR_clear_error();
   TlsContext context(SSL_CTX_new(TLS_method()), free_context);
   OpenSslUse::end_at_exit();
   SSL_CTX* const raw = context.get();
-  if (raw == nullptr) return std::unexpected("cannot set up TLS: " + take_openssl_error());
+  if (raw == nullptr) return std::unexpected("cannot set up TLS: " + take_tls_error());
   if (SSL_CTX_get_min_proto_version(raw) < TLS1_2_VERSION) {
     SSL_CTX_set_min_proto_version(raw, TLS1_2_VERSION);
   }
@@ -112,18 +114,14 @@ std::expected<TlsContext, std::string> load_tls_context(const TlsCertificates& f
   SSL_CTX_set_options(raw, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION);
   SSL_CTX_set_num_tickets(raw, 0);
   SSL_CTX_set_alpn_select_cb(raw, select_protocol, nullptr);
-  // Fail on an encrypted key instead of prompting for its password.
-  SSL_CTX_set_default_passwd_cb(raw, [](char*, int, int, void*) { return 0; });
-  if (SSL_CTX_use_certificate_chain_file(raw, files.certificate.c_str()) != 1) {
-    return cannot_load("certificate", files.certificate);
-  }
-  if (SSL_CTX_use_PrivateKey_file(raw, files.key.c_str(), SSL_FILETYPE_PEM) != 1 ||
-      SSL_CTX_check_private_key(raw) != 1) {
-    return cannot_load("private key", files.key);
+  if (!files.certificate.empty()) {
+    if (auto used = use_key_pair(raw, files, pem); !used) return std::unexpected(used.error());
   }
   if (files.trusted_ca.empty()) return context;
-  if (SSL_CTX_load_verify_file(raw, files.trusted_ca.c_str()) != 1) {
-    return cannot_load("CA certificate", files.trusted_ca);
+  const std::vector<X509Pointer> authorities = parse_certificates(pem.trusted_ca);
+  if (authorities.empty()) return invalid_pem(files.trusted_ca, "certificate");
+  for (const X509Pointer& authority : authorities) {
+    X509_STORE_add_cert(SSL_CTX_get_cert_store(raw), authority.get());
   }
   // As in etcd, a trusted intermediate CA does not need its root in the file.
   X509_STORE_set_flags(SSL_CTX_get_cert_store(raw), X509_V_FLAG_PARTIAL_CHAIN);
@@ -190,7 +188,7 @@ std::expected<void, std::string> TlsSession::decrypt(std::string_view received,
   if (const char* detail = ""; ERR_GET_LIB(ERR_peek_error_data(&detail, nullptr)) == ERR_LIB_USER) {
     return std::unexpected(std::string("TLS: ") + detail);
   }
-  std::string message = "TLS: " + take_openssl_error();
+  std::string message = "TLS: " + take_tls_error();
   const long verdict = SSL_get_verify_result(ssl);
   if (verdict != X509_V_OK && SSL_get_verify_mode(ssl) != SSL_VERIFY_NONE) {
     message += std::string(": ") + X509_verify_cert_error_string(verdict);

@@ -13,6 +13,7 @@ namespace raft::net {
 
 /// Paths of PEM files for mutual TLS. Every certificate that `trusted_ca` signed is accepted as a
 /// replica's, so use a CA that signs nothing else.
+/// A Replica reloads the files when they change, and warns before a certificate expires.
 struct TlsCertificates {
   std::string certificate = {};  ///< names this replica's host as a subject alternative name
   std::string key = {};          ///< the certificate's private key, not encrypted

@@ -22,7 +22,7 @@
 #include "raftd/app/option_table.h"
 #include "raftd/base/duration.h"
 #include "raftd/listener/listen_urls.h"
-#include "raftd/tls/certificate_dates.h"
+#include "raftd/tls/tls_context.h"
 
 namespace raft::service {
 namespace {
@@ -73,11 +73,19 @@ void warn_of_unused_tls_options(const OptionTable& table, const LoadedConfig& lo
 // A member still starts with an expired certificate, because it reloads a renewed one. The check
 // fails, because a restart would close the connections that still work.
 Checked check_certificate_dates(Options& options, bool strict) {
-  for (const auto& [prefix, files] :
-       {std::pair("--", &options.client_tls), std::pair("--peer-", &options.member.peer_tls)}) {
-    for (const DateProblem& problem : date_problems(*files, prefix)) {
+  const auto now = net::CertificateDates::now();
+  for (const auto& [side, files] : {std::pair(TlsSide::client, &options.client_tls),
+                                    std::pair(TlsSide::peer, &options.member.peer_tls)}) {
+    const auto pem = net::read_pem_files(context_files(*files));
+    if (!pem) continue;  // this side has no certificate, or has yet to sign its own
+    const net::CertificateDates dates(context_files(*files), *pem, dated_options(*files, side));
+    for (const net::DateProblem& problem : dates.problems(now)) {
       if (strict && problem.blocks_connections()) return std::unexpected(problem.message);
       options.warnings.push_back(problem.message);
+    }
+    if (!strict) continue;  // a running member's TlsPolicy logs the rest
+    for (const net::ExpiryWarning& warning : dates.expiry_warnings(now)) {
+      options.warnings.push_back(warning.message);
     }
   }
   return {};

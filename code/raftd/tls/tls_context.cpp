@@ -1,20 +1,16 @@
 #include "raftd/tls/tls_context.h"
 
-#include <fmt/format.h>
 #include <openssl/err.h>
-#include <openssl/pem.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
 #include <algorithm>
 #include <array>
-#include <cerrno>
-#include <cstdio>
 #include <string_view>
-#include <system_error>
 #include <utility>
 #include <vector>
 
+#include "raft/net/tls_context.h"
 #include "raftd/tls/caller_rules.h"
 #include "raftd/tls/tls_versions.h"
 
@@ -22,70 +18,7 @@ namespace raft::service {
 namespace {
 
 using Loaded = std::expected<void, std::string>;
-using BioPointer = std::unique_ptr<BIO, int (*)(BIO*)>;
-
-// ---- files
-
-Loaded read_pem_file(const std::string& path, std::string& contents) {
-  contents.clear();
-  const auto close = [](std::FILE* open) { std::fclose(open); };
-  const std::unique_ptr<std::FILE, decltype(close)> file(std::fopen(path.c_str(), "re"));
-  std::array<char, 4096> buffer = {};
-  while (file && std::ferror(file.get()) == 0) {
-    if (std::feof(file.get()) != 0) return {};
-    contents.append(buffer.data(), std::fread(buffer.data(), 1, buffer.size(), file.get()));
-  }
-  const std::string reason = std::generic_category().message(errno);
-  return std::unexpected(fmt::format("cannot read {}: {}", path, reason));
-}
-
-BioPointer bio_of(const std::string& pem) {
-  return {BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())), BIO_free};
-}
-
-// Makes OpenSSL fail on an encrypted key instead of prompting for its password.
-int no_password(char*, int, int, void*) { return -1; }
-
-std::unexpected<std::string> invalid_pem(const std::string& file, std::string_view what) {
-  ERR_clear_error();
-  return std::unexpected(fmt::format(
-      "{}: cannot read a PEM {}. Check that the file is complete and not encrypted", file, what));
-}
-
-Loaded use_key_pair(SSL_CTX* context, const TlsFiles& files, const TlsPem& pem) {
-  const std::vector<X509Pointer> chain = parse_certificates(pem.certificate);
-  if (chain.empty()) return invalid_pem(files.certificate, "certificate");
-  const std::unique_ptr<EVP_PKEY, void (*)(EVP_PKEY*)> key(
-      PEM_read_bio_PrivateKey(bio_of(pem.key).get(), nullptr, no_password, nullptr), EVP_PKEY_free);
-  if (!key) return invalid_pem(files.key, "private key");
-  if (X509_check_private_key(chain.front().get(), key.get()) != 1) {
-    ERR_clear_error();
-    return std::unexpected(
-        fmt::format("{} is not the key of the certificate in {}", files.key, files.certificate));
-  }
-  bool usable = SSL_CTX_use_certificate(context, chain.front().get()) == 1 &&
-                SSL_CTX_use_PrivateKey(context, key.get()) == 1;
-  for (std::size_t i = 1; usable && i < chain.size(); ++i) {
-    usable = SSL_CTX_add1_chain_cert(context, chain[i].get()) == 1;
-  }
-  if (usable) return {};
-  return std::unexpected(fmt::format("cannot use the certificate in {}: {}. Issue a new one",
-                                     files.certificate, take_tls_error()));
-}
-
-Loaded use_trusted(SSL_CTX* context, const TlsFiles& files, const TlsPem& pem, TlsSide side) {
-  const std::vector<X509Pointer> authorities = parse_certificates(pem.trusted);
-  if (authorities.empty()) return invalid_pem(files.anchors(), "certificate");
-  X509_STORE* const store = SSL_CTX_get_cert_store(context);
-  for (const X509Pointer& authority : authorities) {
-    X509_STORE_add_cert(store, authority.get());
-    // A client with several certificates chooses by these names.
-    if (side == TlsSide::client) SSL_CTX_add_client_CA(context, authority.get());
-  }
-  // As in etcd, a trusted intermediate CA does not need its root in the file.
-  X509_STORE_set_flags(store, X509_V_FLAG_PARTIAL_CHAIN);
-  return {};
-}
+using net::X509Pointer;
 
 // ---- verification
 
@@ -174,82 +107,62 @@ int select_client_protocol(SSL* connection, const unsigned char** selected, unsi
   return offered.select("h2", selected, size);
 }
 
-// h2 lets a gRPC client get far enough to be told that it has the wrong port.
-int select_peer_protocol(SSL*, const unsigned char** selected, unsigned char* size,
-                         const unsigned char* list, unsigned list_size, void*) {
-  const OfferedProtocols offered(list, list_size);
-  return offered.select(offered.has("raft") ? "raft" : "h2", selected, size);
-}
-
 }  // namespace
 
-Loaded read_key_pair(const TlsFiles& files, TlsPem& pem) {
-  if (!files.used()) return {};
-  if (auto done = read_pem_file(files.certificate, pem.certificate); !done) return done;
-  return read_pem_file(files.key, pem.key);
+net::TlsCertificates context_files(const TlsFiles& files) {
+  return {.certificate = files.certificate, .key = files.key, .trusted_ca = files.anchors()};
 }
 
-Loaded read_trusted(const TlsFiles& files, TlsPem& pem) {
-  return files.anchors().empty() ? Loaded() : read_pem_file(files.anchors(), pem.trusted);
+net::CertificateOptionNames dated_options(const TlsFiles& files, TlsSide side) {
+  const std::string prefix = side == TlsSide::client ? "--" : "--peer-";
+  net::CertificateOptionNames names;
+  // The member renews a self-signed certificate when it starts.
+  if (!files.self_signed) names.certificate = prefix + "cert-file";
+  if (files.both_sides && !files.trusted.empty()) names.trusted_ca = prefix + "trusted-ca-file";
+  return names;
 }
 
-std::vector<X509Pointer> parse_certificates(const std::string& pem) {
-  std::vector<X509Pointer> certificates;
-  const BioPointer in = bio_of(pem);
-  while (X509* const one = PEM_read_bio_X509_AUX(in.get(), nullptr, no_password, nullptr)) {
-    certificates.emplace_back(one, X509_free);
-  }
-  if (ERR_GET_REASON(ERR_peek_last_error()) != PEM_R_NO_START_LINE) certificates.clear();
-  ERR_clear_error();
-  return certificates;
-}
-
-std::expected<TlsContext, std::string> make_tls_context(const TlsFiles& files, const TlsPem& pem,
-                                                        TlsSide side,
+std::expected<TlsContext, std::string> make_tls_context(const TlsFiles& files,
+                                                        const net::TlsPem& pem, TlsSide side,
                                                         std::shared_ptr<CallerRules> rules) {
-  ERR_clear_error();
-  SSL_CTX* const raw = SSL_CTX_new(TLS_method());
-  if (raw == nullptr) return std::unexpected("cannot set up TLS: " + take_tls_error());
+  const auto base = net::make_tls_context(context_files(files), pem);
+  if (!base) return base;
+  SSL_CTX* const raw = base->get();
   if (files.both_sides) {
     SSL_CTX_set_verify(raw, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
     SSL_CTX_set_cert_verify_callback(raw, verify_chain, rules.get());
+  } else {
+    SSL_CTX_set_verify(raw, SSL_VERIFY_NONE, nullptr);
   }
-  TlsContext context(raw, [keep_alive = std::move(rules)](SSL_CTX* done) { SSL_CTX_free(done); });
-  // A resumed session presents no certificate, and the original one may have been revoked.
-  SSL_CTX_set_session_cache_mode(raw, SSL_SESS_CACHE_OFF);
-  SSL_CTX_set_options(raw, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION);
-  SSL_CTX_set_num_tickets(raw, 0);
   // OpenSSL would otherwise accept any common name as the host of a peer that we dial.
   X509_VERIFY_PARAM_set_hostflags(SSL_CTX_get0_param(raw), X509_CHECK_FLAG_NEVER_CHECK_SUBJECT);
-  SSL_CTX_set_alpn_select_cb(
-      raw, side == TlsSide::client ? select_client_protocol : select_peer_protocol, nullptr);
-  Loaded done = apply_tls_limits(*raw);
-  if (done && files.used()) done = use_key_pair(raw, files, pem);
-  if (done && !files.anchors().empty()) done = use_trusted(raw, files, pem, side);
-  if (!done) return std::unexpected(done.error());
-  return context;
+  if (side == TlsSide::client) {
+    SSL_CTX_set_alpn_select_cb(raw, select_client_protocol, nullptr);
+    // A client with several certificates chooses by these names.
+    for (const X509Pointer& authority : net::parse_certificates(pem.trusted_ca)) {
+      SSL_CTX_add_client_CA(raw, authority.get());
+    }
+  }
+  if (const Loaded limited = apply_tls_limits(*raw); !limited) {
+    return std::unexpected(limited.error());
+  }
+  // The verification callback needs the rules for as long as the context exists.
+  auto owner = std::make_shared<std::pair<TlsContext, decltype(rules)>>(*base, std::move(rules));
+  return TlsContext(owner, raw);
 }
 
 Loaded check_loadable(const TlsFiles& files) {
-  TlsPem pem;
-  if (auto done = read_key_pair(files, pem); !done) return done;
-  if (auto done = read_trusted(files, pem); !done) return done;
-  const auto context = make_tls_context(files, pem, TlsSide::client, nullptr);
+  if (!files.used() && files.trusted.empty()) return {};
+  const auto only_trusted = [](std::string ca) { return net::TlsPem{.trusted_ca = std::move(ca)}; };
+  const auto pem = files.used() ? net::read_pem_files(context_files(files))
+                                : net::read_pem_file(files.trusted).transform(only_trusted);
+  if (!pem) return std::unexpected(pem.error());
+  const auto context = make_tls_context(files, *pem, TlsSide::client, nullptr);
   return context ? Loaded() : std::unexpected(context.error());
 }
 
 void set_http2(SSL& connection, Http2 rule) {
   SSL_set_app_data(&connection, &http2_rules.at(std::to_underlying(rule)));
-}
-
-std::string take_tls_error() {
-  const char* detail = "";
-  const unsigned long error = ERR_get_error_all(nullptr, nullptr, nullptr, &detail, nullptr);
-  const char* const reason =
-      ERR_GET_LIB(error) == ERR_LIB_USER ? detail : ERR_reason_error_string(error);
-  std::string text = reason != nullptr ? reason : "unknown error";
-  ERR_clear_error();
-  return text;
 }
 
 }  // namespace raft::service

@@ -8,8 +8,9 @@
 #include <expected>
 #include <memory>
 #include <string>
-#include <vector>
 
+#include "raft/net/certificate_dates.h"
+#include "raft/net/pem.h"
 #include "raftd/tls/tls_files.h"
 
 namespace raft::service {
@@ -22,28 +23,16 @@ using TlsContext = std::shared_ptr<SSL_CTX>;
 /// The two sets of TLS options. `client` covers gRPC, HTTP and the metrics.
 enum class TlsSide : std::uint8_t { client, peer };
 
-/// The contents of the files in a TlsFiles.
-struct TlsPem {
-  std::string certificate = {};
-  std::string key = {};
-  std::string trusted = {};
+/// The files that go into a context.
+net::TlsCertificates context_files(const TlsFiles& files);
 
-  friend bool operator==(const TlsPem&, const TlsPem&) = default;
-};
+/// The options of the files whose dates matter.
+net::CertificateOptionNames dated_options(const TlsFiles& files, TlsSide side);
 
-/// Each reads its files into `pem`, if they are configured. An error names the file.
-std::expected<void, std::string> read_key_pair(const TlsFiles& files, TlsPem& pem);
-std::expected<void, std::string> read_trusted(const TlsFiles& files, TlsPem& pem);
-
-using X509Pointer = std::unique_ptr<X509, void (*)(X509*)>;
-
-/// Empty if there is none, or if one is malformed, as in a file that is half written.
-std::vector<X509Pointer> parse_certificates(const std::string& pem);
-
-/// Fails, naming the file, if one is empty, truncated or too weak, or the key does not match.
+/// Adds `raftd`'s rules to the context that net::make_tls_context() builds.
 /// @param rules  applied to each certificate of a verified chain; may be null
-std::expected<TlsContext, std::string> make_tls_context(const TlsFiles& files, const TlsPem& pem,
-                                                        TlsSide side,
+std::expected<TlsContext, std::string> make_tls_context(const TlsFiles& files,
+                                                        const net::TlsPem& pem, TlsSide side,
                                                         std::shared_ptr<CallerRules> rules);
 
 /// Whether the files can be read and make_tls_context() accepts them.
@@ -59,8 +48,5 @@ enum class Http2 : std::uint8_t {
 
 /// Sets the rule for a connection of the client side. The default is `never`.
 void set_http2(SSL& connection, Http2 rule);
-
-/// Empties this thread's queue of OpenSSL errors, and returns the reason for the first one.
-std::string take_tls_error();
 
 }  // namespace raft::service

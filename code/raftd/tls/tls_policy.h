@@ -10,15 +10,14 @@
 #include <string_view>
 #include <thread>
 
-#include "raftd/tls/certificate_dates.h"
+#include "raft/net/tls_reloader.h"
 #include "raftd/tls/tls_context.h"
 #include "raftd/tls/tls_files.h"
 
 namespace raft::service {
 
-/// Reads the files of one side every second, on its own thread. The key pair, the trusted CAs and
-/// each revocation list are validated separately, so a bad file does not delay a revocation. If one
-/// is invalid, its last good version stays in use, and the reason is logged once. Thread-safe.
+/// Runs a net::TlsReloader for one side on its own thread, and reloads the revocation lists. Each
+/// list is validated separately, so a bad file does not delay a revocation. Thread-safe.
 class TlsPolicy {
  public:
   /// Returns the policy that all ports with these files share, or why they cannot be loaded. The
@@ -32,27 +31,18 @@ class TlsPolicy {
   TlsContext context() const;
 
  private:
-  using Result = std::expected<void, std::string>;
+  TlsPolicy(TlsFiles files, TlsSide side, std::shared_ptr<CallerRules> rules,
+            net::TlsReloader reloader);
 
-  TlsPolicy(TlsFiles files, TlsSide side);
-
-  Result load();
   void reload();
-  Result reload_key_pair();
-  Result reload_trusted();
-  Result replace(TlsPem pem, bool trusted_changed);
-  Result check_dates() const;
 
   const TlsFiles files_;
   const TlsSide side_;
   const std::shared_ptr<CallerRules> rules_;
+  net::TlsReloader reloader_;  // after the constructor, it belongs to the thread
   std::atomic<bool> failed_ = false;
   mutable std::mutex mutex_;  // guards `context_`
   TlsContext context_;
-  // After the first load, these three belong to the thread.
-  TlsPem pem_;
-  CertificateDates dates_;
-  std::string error_;
   std::jthread thread_;
 };
 

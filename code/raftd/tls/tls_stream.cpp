@@ -7,6 +7,7 @@
 #include <cerrno>
 
 #include "raft/core/ensure.h"
+#include "raft/net/tls_context.h"
 #include "raftd/tls/caller_rules.h"
 #include "raftd/tls/tls_policy.h"
 
@@ -102,7 +103,7 @@ TlsStream::Result TlsStream::handshake() {
   begin_call();
   const Status status = status_of(SSL_do_handshake(ssl_.get()));
   if (status == Status::failed && ERR_peek_error() != 0) {
-    log_tls_failure(TlsSide::client, client_, take_tls_error());
+    log_tls_failure(TlsSide::client, client_, net::take_tls_error());
   }
   return {status};
 }

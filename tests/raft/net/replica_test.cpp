@@ -143,7 +143,7 @@ TEST_F(Replicas, explain_why_they_cannot_start) {
   EXPECT_THAT(error_with([](auto& o) { o.members[2] = "host"; }), HasSubstr("replica 2: invalid"));
   EXPECT_THAT(error_with([](auto& o) { o.election_timeout = 20ms; }), HasSubstr("three times"));
   EXPECT_THAT(error_with([](auto& o) { o.heartbeat_interval = 0ms; }), HasSubstr("from 1 ms"));
-  EXPECT_THAT(error_with([](auto& o) { o.tls = {"missing.crt"}; }), HasSubstr("'missing.crt'"));
+  EXPECT_THAT(error_with([](auto& o) { o.tls = {"missing.crt"}; }), HasSubstr("missing.crt: "));
 
   start(options(1, 3));
   EXPECT_THAT(start_error(options(1, 3)), HasSubstr("another process uses the directory"));

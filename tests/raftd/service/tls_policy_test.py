@@ -22,6 +22,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from cluster import PATIENCE, Cluster, Member, b64, free_ports, insist, wait_until
+from faulty_machine import FaultyMachine
 from light_client import SETTINGS, frame
 from peer_client import MAGIC, framed, introduction
 from scrape import Scrape, get
@@ -120,6 +121,7 @@ class MemberWithTls(unittest.TestCase):
         self.install(self.good_files)
         self.port, self.http_port, self.peer_port, plaintext_port = free_ports(4)
         self.member = Member(self.folder, "a", plaintext_port, self.peer_port, plaintext_port)
+        self.member.variables = {"ETCD_LOG_LEVEL": "debug"}
         self.addCleanup(self.member.stop, signal.SIGKILL)
 
     @staticmethod
@@ -145,7 +147,6 @@ class MemberWithTls(unittest.TestCase):
             f"--listen-client-urls=https://127.0.0.1:{self.port},{self.member.client_url}",
             f"--listen-client-http-urls=https://127.0.0.1:{self.http_port}",
             *(prefix + file for prefix in ("--", "--peer-") for file in files), *crl, *options]
-        self.member.variables = {"ETCD_LOG_LEVEL": "debug"}
         self.member.start()
         self.member.wait_until_it_says("serving HTTP")
         header = insist(lambda: self.member.call("/v3/maintenance/status"))["header"]
@@ -473,6 +474,43 @@ class Reloads(MemberWithTls):
                 self.install(self.pair(identity))
                 wait_until(lambda new=identity: all(self.serves(new, one) for one in clients))
         self.wait_for_metric(0)
+
+    def test_setting_the_clock_back_does_not_pause_reloading(self):
+        machine = FaultyMachine(self.member)
+        machine.set_clock(3600)
+        self.start()
+        machine.set_clock(0)
+        self.install(self.pair(pki.good))
+        wait_until(lambda: self.serves(pki.good, Client(pki.good)))
+
+    def test_a_certificate_that_expires_soon_is_reported_once_a_day(self):
+        day = 86400
+        end = time.gmtime(time.time() + 20 * day)
+        dates = {"end": time.strftime("%Y%m%d%H%M%SZ", end)}
+        old_ca = pki.root.intermediate("expiring-ca", **dates)
+        self.install(self.pair(issue(pki.root, "expiring", **dates)) |
+                     {"trusted.crt": certificates_of(pki.root, old_ca)})
+        expires = time.strftime("expires on %Y-%m-%d %H:%M UTC", end)
+        lines = [prefix + line for prefix in ("--", "--peer-") for line in (
+            f"cert-file: the certificate in own.crt {expires}. Renew it",
+            f"trusted-ca-file: certificate 2 in trusted.crt {expires}. Before then, add a new CA")]
+
+        def counts():
+            return [self.member.log().count(line) for line in lines]
+
+        machine = FaultyMachine(self.member)
+        self.start()
+        self.assertEqual(counts(), [1] * 4)
+        checked = subprocess.run([RAFTD, "check-config", *self.member.command[1:]], check=True,
+                                 cwd=self.folder, capture_output=True, encoding="utf-8")
+        self.assertEqual([checked.stderr.count(line) for line in lines], [1] * 4)
+        self.wait_for_metric(0)
+        machine.set_clock(day)
+        wait_until(lambda: counts() == [2] * 4)
+        self.install(self.good_files)
+        for side in SIDES:
+            self.wait_for_log(f"reloaded trusted.crt for {side}")
+        self.assertEqual(counts(), [2] * 4)
 
     def test_a_bad_key_does_not_delay_a_new_ca_file_or_a_revocation(self):
         self.start()
