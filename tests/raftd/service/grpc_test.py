@@ -6,13 +6,11 @@ a member answers that has no leader, or lags behind it.
 """
 
 import os
-import shutil
 import signal
 import sys
-import tempfile
 import unittest
 
-from cluster import PATIENCE, Cluster
+from cluster import PATIENCE, b64, begun_for, wait_until
 from light_client import field
 
 try:
@@ -34,16 +32,16 @@ def fields(message, number):
 
 
 class OneOfThree(unittest.TestCase):
-    """The other two have not started, so there is no leader."""
+    """The other two are down, so there is no leader."""
 
     def setUp(self):
-        folder = tempfile.mkdtemp()
-        self.addCleanup(shutil.rmtree, folder)
-        self.cluster = Cluster(RAFTD, folder)
-        self.addCleanup(self.cluster.stop, signal.SIGKILL)
-        self.member = self.cluster.members[0]
-        self.member.start()
-        self.member.wait_until_it_says("serving HTTP")
+        self.cluster = begun_for(self, RAFTD)
+        self.member, *others = self.cluster.members
+        self.member.call("/v3/kv/range", key=b64("key"))  # so that it has caught up
+        for other in others:
+            other.stop(signal.SIGKILL)
+        wait_until(lambda: not int(self.member.call("/v3/maintenance/status").get("leader", 0)))
+        self.member.before = len(self.member.log())
         self.channel = grpc.insecure_channel(self.member.client_url.removeprefix("http://"),
                                              options=[("grpc.enable_http_proxy", 0)])
         self.addCleanup(self.channel.close)
