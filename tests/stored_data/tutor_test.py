@@ -50,7 +50,7 @@ class TutorTest(ProgramTest):
     def check_progress(self) -> str:
         """Returns the list of exercises."""
         solved = sum("solved" in facts for name, facts in self.progress().items()
-                     if name not in RETIRED_NAMES)
+                     if name not in RETIRED_NAMES and not name.startswith("own-raft"))
         listed = self.tutor("list")
         self.assertNotIn("not understood", " ".join(listed.split()))
         self.assertRegex(listed, rf"\b{solved} of \d+")
@@ -233,7 +233,36 @@ class Release8da6f341(TutorTest):
                 self.assertIn("raft.py", self.tutor("run", "own-raft", "--level", str(level)))
 
 
+class Release8c49f260(TutorTest):
+    """Its archive has chapter 15's exercises, and the solutions that it changed."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.exercises = self.unpack("8c49f260")
+
+    def test_every_line_of_the_progress_file_is_understood(self) -> None:
+        self.assertRegex(self.check_progress(), r"\b15 of \d+")
+
+    def test_answers_and_scenarios_still_solve_their_exercises(self) -> None:
+        self.check_answers(self.exercises)
+
+    def test_every_exercise_keeps_its_number_and_all_its_files(self) -> None:
+        self.check_saved_programs(self.exercises, 23)
+
+    def test_the_own_raft_is_found_by_its_relative_directory(self) -> None:
+        self.assertIn("my/python", self.tutor("run", "own-raft", "--level", "1"))
+
+
 class BrowserProgress(TutorTest):
+    def test_the_export_of_8c49f260_keeps_its_answers_and_their_backups(self) -> None:
+        exported = HERE / "8c49f260/raft-exercises.json"
+        self.tutor("import", str(exported))
+        for name, facts in json.loads(exported.read_bytes())["exercises"].items():
+            self.assertCountEqual([file.read_text(encoding="utf-8")
+                                   for file in (self.folder / "my" / name).iterdir()],
+                                  [facts["mine"], *facts.get("backups", [])])
+            self.tutor("run", name)
+
     def test_the_export_of_8da6f341_is_imported_whole(self) -> None:
         exported, again = HERE / "8da6f341/raft-exercises.json", self.folder / "again.json"
         self.tutor("import", str(exported))
