@@ -66,8 +66,8 @@ endfunction()
 
 # All of them take too long for every commit. The solutions in C++ of 8da6f341 are the same files as
 # those of 80886f32 and 7d229af9.
-set(releases 7a99c81 94f2edb6 aea6053c 80886f32 7d229af9 4a6eadc0)
-set(areas quick quick long long long long)
+set(releases 7a99c81 94f2edb6 aea6053c 80886f32 7d229af9 4a6eadc0 8c49f260)
+set(areas quick quick long long long long long)
 foreach(release area IN ZIP_LISTS releases areas)
   unpack_my(${release})
   set(my ${CMAKE_CURRENT_BINARY_DIR}/${release}/my)
@@ -119,20 +119,20 @@ endforeach()
 # ---- rolling upgrades from the last release, which is built from Git
 
 if(TARGET raftd)
-  set(release 8da6f341)
+  set(release 8c49f260)
   set(old ${CMAKE_BINARY_DIR}/releases/${release})
-  add_custom_command(OUTPUT ${old}/bin/raftd ${old}/bin/replica
+  set(old_programs ${old}/bin/raftd ${old}/bin/counting-replica ${old}/bin/key-list)
+  add_custom_command(OUTPUT ${old_programs}
     COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/upgrade/build_release.sh ${release} ${old}
-    COMMAND ${CMAKE_COMMAND} -E touch ${old}/bin/raftd ${old}/bin/replica
-    DEPENDS replica.cpp
+    COMMAND ${CMAKE_COMMAND} -E touch ${old_programs}
     USES_TERMINAL
     COMMENT "Building release ${release}"
     VERBATIM)
   add_custom_target(upgrade-programs DEPENDS ${old}/bin/raftd)
   set_target_properties(upgrade-programs PROPERTIES AREAS long)
-  add_dependencies(upgrade-programs raftd raft-program counting-replica)
+  add_dependencies(upgrade-programs raftd raft-program counting-replica key-list)
   add_raftd_test(upgrade.raftd upgrade/raftd_test.py ${old}/bin/raftd AREAS long)
   add_area_test(NAME upgrade.replica COMMAND ${PYTHON} -B
     ${CMAKE_CURRENT_SOURCE_DIR}/upgrade/replica_test.py $<TARGET_FILE:counting-replica>
-    ${old}/bin/replica AREAS long)
+    $<TARGET_FILE:key-list> ${old}/bin AREAS long)
 endif()

@@ -1,5 +1,5 @@
-// A replica that counts commands. The tests build it against the last release and against today's
-// library. Each input line is "add", "get" or "leader", and gets one line of output.
+// A replica that counts commands. The upgrade test also runs the last release's version of this
+// program. Each input line is "add", "get" or "leader", and gets one line of output.
 //
 //     replica DIRECTORY ID HOST:PORT...
 //

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds an earlier release from Git, as DIRECTORY/bin/raftd and DIRECTORY/bin/replica.
+# Builds an earlier release from Git, as raftd, counting-replica and key-list in DIRECTORY/bin.
 #
 #   build_release.sh COMMIT DIRECTORY
 set -eu
@@ -16,6 +16,7 @@ git -C "$root" archive "$commit" | tar -x -C "$directory/source"
 # Unoptimized code compiles faster. It would turn on assertions that a release does not have.
 cmake -G Ninja -S "$directory/source" -B "$directory" -DBUILD_TESTING=OFF -DRAFT_PLAYGROUND=OFF \
   -DCMAKE_BUILD_TYPE=None \
-  -DCMAKE_CXX_FLAGS="-DNDEBUG -D_GLIBCXX_NO_ASSERTIONS -DRAFT_COMPILE_QUICKLY -w" \
-  -DCMAKE_PROJECT_INCLUDE="$here/replica.cmake"
-cmake --build "$directory" --parallel "${CMAKE_BUILD_PARALLEL_LEVEL:-2}" --target raftd replica
+  -DCMAKE_CXX_FLAGS="-DNDEBUG -D_GLIBCXX_NO_ASSERTIONS -w" \
+  -DCMAKE_PROJECT_INCLUDE="$here/replicas.cmake"
+cmake --build "$directory" --parallel "${CMAKE_BUILD_PARALLEL_LEVEL:-2}" \
+  --target raftd counting-replica key-list

@@ -1,6 +1,7 @@
-"""Upgrades a cluster one member at a time under load, and rolls it back the same way.
+"""Upgrades a cluster one member at a time under load, rolls it back, and upgrades it again.
+Also runs the cases of mixed_releases.py.
 
-    raftd_test.py RAFTD OLD_RAFTD
+    raftd_test.py RAFTD OLD_RAFTD [TEST...]
 """
 
 import sys
@@ -10,11 +11,12 @@ from pathlib import Path
 TESTS = Path(__file__).resolve().parents[2]
 sys.path += [str(TESTS / "raftd/service"), str(TESTS / "raftd/processes")]
 
-from cluster import free_ports, wait_until  # noqa: E402
+from cluster import free_ports, insist, wait_until  # noqa: E402
 from grpc_cluster import GrpcCluster  # noqa: E402
 from grpc_client import RequestFailed  # noqa: E402
 from clients import Client, objections  # noqa: E402
 from load import WRITES_WHILE_DOWN, Load  # noqa: E402
+from mixed_releases import MixedReleases  # noqa: E402
 
 NEW, OLD = (Path(path).resolve() for path in sys.argv[1:3])
 
@@ -65,13 +67,13 @@ class RollingUpgrade(unittest.TestCase):
         url = f"http://127.0.0.1:{free_ports(1)[0]}"
         client.call("MemberRemove", ID=client.call("MemberAdd", peerURLs=[url]).member.ID)
 
-    def test_upgrade_and_rollback(self):
+    def test_upgrade_rollback_and_second_upgrade(self):
         members = self.cluster.members
         sharers = [Client(self.cluster, seed, ["a", "b", "c"]) for seed in range(2)]
         for client in sharers:
             client.daemon = True
             client.start()
-        for program in (NEW, OLD):
+        for program in (NEW, OLD, NEW):
             self.cluster.move_leader(members[0])
             for member in members:
                 self.replace(member, program)
@@ -89,5 +91,39 @@ class RollingUpgrade(unittest.TestCase):
         self.assertEqual(objections(NEW.with_name("raft"), sharers, self.folder), [])
 
 
+class MixedMembers(MixedReleases, unittest.TestCase):
+    old, new = OLD, NEW
+
+    def setUp(self):
+        super().setUp()
+        self.cluster = GrpcCluster(self.addCleanup, NEW)
+        self.members = self.cluster.members
+
+    def call(self, server, method, **request):
+        return insist(lambda: self.cluster.client(self.members[server]).call(method, **request))
+
+    def launch(self, server, program):
+        self.members[server].command[0] = program
+        self.members[server].start()
+
+    def halt(self, server):
+        self.assertEqual(self.members[server].stop(), 0, self.members[server].log())
+
+    def join(self, program):
+        self.cluster.processes.add("d")
+        self.cluster.processes.catch_up(*self.cluster.running())  # it may ask any of them
+        self.launch(3, program)
+        wait_until(lambda: not any(
+            member.isLearner for member in self.call(0, "MemberList", linearizable=True).members))
+        return 3
+
+    def put(self, server, key):
+        self.call(server, "Put", key=key.encode())
+
+    def keys(self, server):
+        found = self.call(server, "Range", key=b"\0", range_end=b"\0")
+        return {kv.key.decode() for kv in found.kvs}
+
+
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1], verbosity=2)
+    unittest.main(argv=sys.argv[:1] + sys.argv[3:], verbosity=2)

@@ -1,8 +1,10 @@
-"""Upgrades three replicas of raft::net one at a time under load, and rolls them back.
+"""Upgrades three replicas of raft::net one at a time under load, rolls them back, and upgrades them
+again. Also runs the cases of mixed_releases.py.
 
-    replica_test.py REPLICA OLD_REPLICA
+    replica_test.py REPLICA KEY_LIST OLD_PROGRAMS [TEST...]
 
-Both programs are ../replica.cpp.
+REPLICA is ../replica.cpp, and KEY_LIST is ../../raft/net/key_list.cpp. The folder OLD_PROGRAMS has
+the old release's counting-replica and key-list.
 """
 
 import os
@@ -13,12 +15,16 @@ import threading
 import unittest
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[2] / "raftd/service"))
+TESTS = Path(__file__).resolve().parents[2]
+sys.path += [str(TESTS / "raftd/service"), str(TESTS / "raft/net")]
 
 from cluster import free_ports  # noqa: E402
+from key_list import ReplicaTest  # noqa: E402
 from load import DEADLINE, WRITES_WHILE_DOWN, Load  # noqa: E402
+from mixed_releases import MixedReleases  # noqa: E402
 
-NEW, OLD = (Path(path).resolve() for path in sys.argv[1:3])
+NEW, KEY_LIST, OLD_PROGRAMS = (Path(path).resolve() for path in sys.argv[1:4])
+OLD = OLD_PROGRAMS / "counting-replica"
 NEVER = 3600  # an election timeout that outlasts the test, in seconds
 
 
@@ -77,9 +83,9 @@ class RollingUpgrade(unittest.TestCase):
         replica.start(program, election_timeout)
         self.load.wait_for_writes(self.replicas, 20)
 
-    def test_upgrade_and_rollback(self):
+    def test_upgrade_rollback_and_second_upgrade(self):
         self.start([OLD, OLD, OLD], [1, 1, 1])
-        for program in (NEW, OLD):
+        for program in (NEW, OLD, NEW):
             # The leader goes last, so it serves followers of the other version.
             leader = self.replicas[0].call("leader")
             for replica in sorted(self.replicas, key=lambda replica: replica.name == leader):
@@ -110,5 +116,33 @@ class RollingUpgrade(unittest.TestCase):
         self.assertLessEqual(final, len(counts) + self.results.count("unknown"))
 
 
+class MixedReplicas(MixedReleases, ReplicaTest):
+    old, new = OLD_PROGRAMS / "key-list", KEY_LIST
+
+    def setUp(self):
+        super().setUp()
+        self.replicas = {}
+
+    def launch(self, server, program):
+        self.program = program
+        self.replicas[server] = self.start("mixed", server + 1, founders=(1, 2, 3))
+
+    def halt(self, server):
+        replica = self.replicas.pop(server)
+        replica.communicate(timeout=DEADLINE)
+        self.assertEqual(replica.returncode, 0)
+
+    def join(self, program):
+        self.program = program
+        self.replicas[3] = self.add(self.replicas[0], "mixed", 4)
+        return 3
+
+    def put(self, server, key):
+        self.replicas[server].repeat(f"put {key}")
+
+    def keys(self, server):
+        return set(self.replicas[server].repeat("keys").split())
+
+
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1], verbosity=2)
+    unittest.main(argv=sys.argv[:1] + sys.argv[4:], verbosity=2)
