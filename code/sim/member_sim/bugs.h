@@ -30,6 +30,8 @@ inline constexpr auto known_bugs = std::to_array<Bug>({
      "A follower passes on the leader's response to a write that it has not applied yet."},
     {"stale-read", "read-index", Guarantee::strict_serializability,
      "A member serves a linearizable read from its own store, without asking the leader."},
+    {"stale-backup", "current-backup", Guarantee::strict_serializability,
+     "A member without a leader sends its own store as a backup."},
     {"renewal-outlives-revocation", "revision-before-renewal", Guarantee::lease_status,
      "A renewal's header has the revision at the time of the response, which can follow the "
      "revocation."},

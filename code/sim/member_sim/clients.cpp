@@ -34,7 +34,8 @@ bool is_linearizable(const member::Request& request) {
   const auto* const read = std::get_if<member::ReadRequest>(&request);
   const auto* const inspect = std::get_if<member::InspectRequest>(&request);
   const auto* const hash = std::get_if<member::HashRequest>(&request);
-  return (read != nullptr && !read->serializable) ||
+  const auto* const backup = std::get_if<member::BackupRequest>(&request);
+  return (read != nullptr && !read->serializable) || (backup != nullptr && !backup->local) ||
          (inspect != nullptr && inspect->linearizable) || (hash != nullptr && hash->linearizable) ||
          std::holds_alternative<member::TimeToLiveRequest>(request) ||
          std::holds_alternative<member::MemberChangeRequest>(request);
@@ -44,9 +45,7 @@ bool is_linearizable(const member::Request& request) {
 bool may_go_back(const member::Request& request) {
   const auto* const inspect = std::get_if<member::InspectRequest>(&request);
   const auto* const hash = std::get_if<member::HashRequest>(&request);
-  return (inspect != nullptr && !inspect->linearizable) ||
-         (hash != nullptr && !hash->linearizable) ||
-         std::holds_alternative<member::BackupRequest>(request);
+  return (inspect != nullptr && !inspect->linearizable) || (hash != nullptr && !hash->linearizable);
 }
 
 // Errors that depend on the member's situation, and not on the keys.
@@ -102,6 +101,8 @@ void Clients::submit(std::size_t number, member::Member& member) {
   member::Request request = pending.call.request;
   auto* const read = std::get_if<member::ReadRequest>(&request);
   if (read != nullptr && !rule_enabled("read-index")) read->serializable = true;
+  auto* const backup = std::get_if<member::BackupRequest>(&request);
+  if (backup != nullptr && !rule_enabled("current-backup")) backup->local = !member.status().leader;
   const member::RequestId id =
       member.submit(std::move(request), pending.call.options.context, respond);
   pending.proposal = {member.status().origin, id};
@@ -151,6 +152,13 @@ void Clients::finish(std::size_t number, const Response& response) {
     call.options.rejection ? check_rejection(call, response) : check_permission(call, response);
   }
   if (is_write(call.request)) check_write(pending, response);
+  const auto* const backup = response.result ? std::get_if<member::Backup>(&*response.result)
+                                             : nullptr;
+  if (backup != nullptr && is_linearizable(call.request) &&
+      (*backup)->store().revision() < call.revision) {
+    fail(Guarantee::strict_serializability, call, response,
+         fmt::format("but revision {} was applied before it was sent", call.revision));
+  }
   if (!response.result) {
     check_error(call, response.result.error());
   } else if (!may_go_back(call.request)) {

@@ -12,16 +12,16 @@ namespace raft::member_sim {
 
 enum class Guarantee : std::uint8_t {
   /// A write returns the model's result for its position in the log. A read returns the model's
-  /// keys at its revision. A linearizable read includes every write that was applied before the
-  /// read was sent. An invalid request is rejected.
+  /// keys at its revision. A linearizable read or a backup includes every write that was applied
+  /// before it was sent. An invalid request is rejected.
   strict_serializability,
   /// An acknowledged write is applied once. A write with a definite error has no effect. A write
   /// that times out or is canceled is applied at most once.
   exactly_once,
   /// A member responds only with revisions and results that it has applied.
   apply_before_response,
-  /// The revisions that one member shows never decrease, even across restarts. Status, hash and
-  /// backup requests are exempt.
+  /// The revisions that one member shows never decrease, even across restarts. Status and hash
+  /// requests are exempt.
   monotonic_revisions,
   /// A watch receives each matching event once, in order and in whole revisions, also after it
   /// resumes at another member.

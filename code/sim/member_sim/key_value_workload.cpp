@@ -158,6 +158,8 @@ class KeyValueWorkload final : public Workload {
     const CallOptions options = world_.any_options(dice);
     for (Host& host : world_.cluster.hosts()) {
       if (host.member) world_.send(host, request, check, options);
+      // A plan's own backup is too rare to meet a member that is cut off.
+      if (host.member) world_.send(host, member::BackupRequest{}, {}, options);
     }
   }
 
