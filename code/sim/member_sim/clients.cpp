@@ -152,8 +152,8 @@ void Clients::finish(std::size_t number, const Response& response) {
     call.options.rejection ? check_rejection(call, response) : check_permission(call, response);
   }
   if (is_write(call.request)) check_write(pending, response);
-  const auto* const backup = response.result ? std::get_if<member::Backup>(&*response.result)
-                                             : nullptr;
+  const auto* const backup =
+      response.result ? std::get_if<member::Backup>(&*response.result) : nullptr;
   if (backup != nullptr && is_linearizable(call.request) &&
       (*backup)->store().revision() < call.revision) {
     fail(Guarantee::strict_serializability, call, response,
