@@ -22,7 +22,8 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   add_compile_options(-mpopcnt)
 endif()
 
-if(ZIG_TARGET)
+option(RAFT_RELATIVE_PATHS "Keep the checkout's path out of the binaries, to publish them" OFF)
+if(RAFT_RELATIVE_PATHS OR ZIG_TARGET)
   # Assertions store file names. Absolute ones would publish the path of the packager's checkout.
   add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}/=)
 endif()

@@ -50,16 +50,29 @@ make_debian_package() { # make_debian_package programs|library|book
   # libjose is required here, so that a package never lacks JWT.
   [[ $1 == book ]] || require_packages "${BUILD_PACKAGES[@]}" \
     "${RAFTD_PACKAGES[@]}" "${PACKAGING_PACKAGES[@]}" 'libjose-dev:<jose/jws.h>'
+  local directory=build/debian
   case $1 in
     programs)
       require_raftd_dependencies
-      build_targets "building the programs" build raft-program raftd raft-member-sim
+      build_for_debian programs raft-program raftd raft-member-sim
       ;;
-    library) build_targets "building the library" build raft-{net,store,tools,bugs} ;;
-    book) do_site ;;
+    library) build_for_debian library raft-{net,store,tools,bugs} ;;
+    book)
+      do_site
+      directory=build
+      ;;
   esac
   lock_checkout
-  required_phase "packaging the $1" "package-$1" cpack --config "build/code/tools/packaging/$1.cmake"
+  required_phase "packaging the $1" "package-$1" \
+    cpack --config "$directory/code/tools/packaging/$1.cmake"
+  unlock_checkout
+}
+
+# The binaries in build/ contain the checkout's path, so the packages have a build of their own.
+build_for_debian() { # build_for_debian PACKAGE TARGET...
+  lock_checkout
+  configure debian build/debian
+  required_phase "building the $1" build-debian cmake --build build/debian --target "${@:2}"
   unlock_checkout
 }
 

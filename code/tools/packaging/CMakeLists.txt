@@ -11,7 +11,8 @@ install(SCRIPT ${CMAKE_CURRENT_BINARY_DIR}/install.cmake COMPONENT program)
 install(TARGETS raft-program RUNTIME COMPONENT archive EXCLUDE_FROM_ALL)
 install(SCRIPT ${CMAKE_CURRENT_BINARY_DIR}/install.cmake COMPONENT archive EXCLUDE_FROM_ALL)
 
-# `cpack --config build/code/tools/packaging/NAME.cmake` packs what is already built into build/packages/.
+# `cpack --config BUILD/code/tools/packaging/NAME.cmake` packs what is already built into build/packages/.
+# Publish only binaries from the preset `debian`, because others contain the checkout's path.
 # Each package has a file of its own, so that one can be made without building the others.
 foreach(PACKAGE_KIND programs library book)
   configure_file(cpack.cmake.in ${PACKAGE_KIND}.cmake @ONLY)

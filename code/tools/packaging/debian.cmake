@@ -37,7 +37,7 @@ set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_PACKAGE_FILE_NAME ${kind})
 set(CPACK_PACKAGE_DIRECTORY "${build}/code/tools/packaging")
-set(CPACK_OUTPUT_FILE_PREFIX "${build}/packages")
+set(CPACK_OUTPUT_FILE_PREFIX "${CPACK_RAFT_SOURCE_DIR}/build/packages")
 set(CPACK_PRE_BUILD_SCRIPTS "${CMAKE_CURRENT_LIST_DIR}/finish_staging.cmake")
 
 if(kind STREQUAL "programs")

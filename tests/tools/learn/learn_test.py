@@ -28,6 +28,7 @@ TOOLS = {
           --version) echo "cmake version 4.4.0" ;;
           "--preset release") mkdir -p build/bin; : >build/build.ninja
              echo "CMAKE_HOME_DIRECTORY:INTERNAL=$PWD" >build/CMakeCache.txt ;;
+          "--preset debian") mkdir -p build/bin; : >build/debian/build.ninja ;;
           "--preset coverage") mkdir -p build/bin build/coverage; : >build/coverage/build.ninja ;;
           *) for program; do :; done
              case $program in raft-demo | raft-all-demos | raft-run | raft-check-*) ;;
@@ -344,7 +345,10 @@ class SmallHouse(unittest.TestCase):
         done = self.learn("package", "library")
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertIn("build/packages:\n  made.deb\n", done.stdout)
-        self.assertEqual(re.findall(r"cpack .*/(.*)", self.calls()), ["library.cmake"])
+        self.assertIn("--preset debian\n", self.calls())
+        self.assertIn("--build build/debian --target raft-net", self.calls())
+        self.assertEqual(re.findall(r"cpack --config (.*)", self.calls()),
+                         ["build/debian/code/tools/packaging/library.cmake"])
         self.assertNotRegex(self.calls(), "raftd|book")
 
     def prepare_archives(self):

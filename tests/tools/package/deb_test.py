@@ -5,8 +5,11 @@ RAFT_UNPACKED for installed_test.py. A single page stands in for the book, which
 """
 
 import gzip
+import json
 import os
 import platform
+import re
+import shlex
 import shutil
 import subprocess
 import tempfile
@@ -134,14 +137,33 @@ class Packages(unittest.TestCase):
                                for top in (ROOT, UNPACKED / "usr/share/raft-book"))
             self.assertEqual(found, expected)
 
-    def test_no_text_file_names_the_checkout_or_the_staging_directory(self):
-        for file in UNPACKED.rglob("*"):
-            # Binaries have source paths for the message of a failed assertion, and never open them.
-            if file.is_file() and file.suffix != ".a" and file.parent.name != "bin":
-                content = file.read_bytes()
-                content = gzip.decompress(content) if file.suffix == ".gz" else content
-                for folder in (ROOT / "code", BUILD, self.folder):
-                    self.assertFalse(os.fsencode(folder) in content, f"{file} names {folder}")
+    def test_no_file_names_the_checkout_or_the_staging_directory(self):
+        # This build keeps the source paths of assertions. PackagingPreset checks that they go.
+        source_path = re.escape(os.fsencode(ROOT)) + rb"/[\w./-]+\.(h|cc|cpp)\0"
+        for file in filter(Path.is_file, UNPACKED.rglob("*")):
+            content = file.read_bytes()
+            content = gzip.decompress(content) if file.suffix == ".gz" else content
+            if file.suffix == ".a" or file.parent.name == "bin":
+                content = re.sub(source_path, b"", content)
+            for folder in (ROOT / "code", BUILD, self.folder):
+                self.assertFalse(os.fsencode(folder) in content, f"{file} names {folder}")
+
+
+class PackagingPreset(unittest.TestCase):
+    """./learn package builds with this preset. To save a second build, we compile one library."""
+
+    def test_no_source_path_is_absolute(self):
+        build = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        cmake = Path(os.environ["CPACK"]).with_name("cmake")
+        output(cmake, "--preset", "debian", "-B", build, cwd=ROOT)
+        output("ninja", "-C", build, "-t", "query", "raft-program", "raftd", "raft-member-sim",
+               "raft-net", "raft-store", "raft-tools", "raft-bugs")
+        output(cmake, "--build", build, "--target", "raft-core")
+        library = (build / "lib/libraft-core.a").read_bytes()
+        self.assertTrue(b"code/raft/core/" in library, "no assertion names its source file")
+        self.assertFalse(os.fsencode(ROOT / "code") in library)
+        for unit in json.loads((build / "compile_commands.json").read_bytes()):
+            self.assertIn(f"-ffile-prefix-map={ROOT}/=", shlex.split(unit["command"]))
 
 
 if __name__ == "__main__":
