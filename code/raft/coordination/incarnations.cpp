@@ -28,34 +28,24 @@ bool Incarnations::includes(const Incarnations& earlier) const {
   });
 }
 
-bool Incarnations::differs(Member member, const Incarnations& theirs) const {
-  const auto ours = find(member);
-  const auto other = theirs.find(member);
-  return ours && other && ours != other;
-}
-
-// A server stops only if the evidence points at its directory alone. Otherwise one forgotten
-// machine of an earlier cluster could stop every server of today's.
-std::optional<Incarnations::Conflict> Incarnations::find_conflict(
-    Member self, Member peer, const Incarnations& theirs) const {
-  using Kind = Conflict::Kind;
-  if (differs(self, theirs)) {
-    return Conflict{knows_peers(self) ? Kind::two_histories : Kind::self_replaced, self};
-  }
-  if (differs(peer, theirs)) return Conflict{Kind::peer_replaced, peer};
+std::set<Incarnations::Member> Incarnations::differences(const Incarnations& theirs) const {
+  std::set<Member> members;
   for (const auto& [member, number] : numbers_) {
-    if (differs(member, theirs)) return Conflict{Kind::two_histories, member};
+    if (theirs.find(member).value_or(number) != number) members.insert(member);
   }
-  return std::nullopt;
+  return members;
 }
 
-std::expected<Incarnations, Incarnations::Conflict> Incarnations::merge(
-    Member self, Member peer, const Incarnations& theirs) const {
-  if (const auto conflict = find_conflict(self, peer, theirs)) return std::unexpected(*conflict);
-  Incarnations merged = *this;
-  merged.numbers_.insert(theirs.numbers_.begin(), theirs.numbers_.end());
-  merged.forget_old_members(self);
-  return merged;
+// Founders derive the origin from their addresses, so a rebuilt cluster has the same one.
+bool Incarnations::shares_a_number(const Incarnations& theirs) const {
+  return std::ranges::any_of(numbers_, [&](const auto& entry) {
+    return entry.first != origin && theirs.find(entry.first) == entry.second;
+  });
+}
+
+void Incarnations::merge(const Incarnations& theirs, Member self) {
+  numbers_.insert(theirs.numbers_.begin(), theirs.numbers_.end());
+  forget_old_members(self);
 }
 
 // This keeps the numbers within one frame of a handshake.

@@ -26,16 +26,17 @@ void Dialer::flush() {
   if (connected()) connection_->flush();
 }
 
-void Dialer::update_incarnations() {
-  if (!connected() || !sent_incarnations_) return;
-  if (*sent_incarnations_ != handlers_.incarnations()) send_incarnations();
+void Dialer::update_announcement() {
+  if (!connected() || !sent_announcement_) return;
+  std::string latest = handlers_.make_announcement(version_);
+  if (latest != *sent_announcement_) send_announcement(std::move(latest));
 }
 
-void Dialer::send_incarnations() {
+void Dialer::send_announcement(std::string announcement) {
   std::string frame;
-  enqueue_frame(incarnations_prefix, sent_incarnations_.emplace(handlers_.incarnations()), SIZE_MAX,
-                frame);
+  enqueue_frame(announcement_prefix, announcement, SIZE_MAX, frame);
   connection_->send_framed(frame);
+  sent_announcement_ = std::move(announcement);
 }
 
 // A handshake is never restarted, or two peers could keep interrupting each other.
@@ -123,15 +124,16 @@ void Dialer::receive_reply(std::string_view frame) {
   if (!reply || reply->version < options_.versions.min || reply->version > options_.versions.max) {
     return address_failed({Failure::Kind::protocol, "received a malformed handshake"});
   }
-  if (reply->version >= incarnations_version && !sent_incarnations_) {
-    send_incarnations();
+  version_ = reply->version;
+  if (version_ >= announcement_version && !sent_announcement_) {
+    send_announcement(handlers_.make_announcement(version_));
     return connection_->flush();
   }
   state_ = State::connected;
   peer_instance_ = reply->instance;
   backoff_ = options_.min_backoff;
   connection_->establish(options_.max_frame_bytes, options_.max_queued_bytes);
-  update_incarnations();  // the pending frames may depend on newer ones
+  update_announcement();  // the pending frames may depend on a newer one
   connection_->send_framed(std::exchange(pending_, {}));
   connection_->flush();
   handlers_.on_connected(reply->version);
@@ -156,7 +158,7 @@ void Dialer::disconnect() {
   timer_.cancel();
   lookup_.reset();
   socket_.reset();
-  sent_incarnations_.reset();
+  sent_announcement_.reset();
   if (connection_) std::exchange(connection_, nullptr)->close();
 }
 

@@ -28,7 +28,7 @@ class Dialer {
   /// None of these may destroy the dialer.
   struct Handlers {
     std::function<Hello()> make_hello = {};
-    std::function<std::string_view()> incarnations = {};
+    std::function<std::string(std::uint32_t version)> make_announcement = {};
     std::function<void(std::uint32_t version)> on_connected = {};
     std::function<void(std::string_view)> on_frame = {};
     std::function<void(const Failure&)> on_failure = {};
@@ -45,8 +45,8 @@ class Dialer {
   /// full.
   bool send(std::string_view head, std::string_view body);
   void flush();
-  /// Queues the incarnations if they have changed, even if the queue is full.
-  void update_incarnations();
+  /// Queues the announcement if it has changed, even if the queue is full.
+  void update_announcement();
   /// The peer has connected to us, so it is up. Skips the backoff, and replaces a connection to an
   /// earlier instance of the peer.
   void peer_seen(std::uint64_t instance);
@@ -60,7 +60,7 @@ class Dialer {
   void connect_next_ip();
   void start_handshake();
   void receive_reply(std::string_view frame);
-  void send_incarnations();
+  void send_announcement(std::string announcement);
   void address_failed(const Failure& failure);
   void back_off(const Failure& failure);
   void disconnect();
@@ -83,7 +83,8 @@ class Dialer {
   std::unique_ptr<Lookup> lookup_;
   std::unique_ptr<Socket> socket_;
   std::shared_ptr<Connection> connection_;
-  std::optional<std::string> sent_incarnations_;  // the latest on this connection
+  std::optional<std::string> sent_announcement_;  // the latest on this connection
+  std::uint32_t version_ = 0;
   std::uint64_t peer_instance_ = 0;
 };
 

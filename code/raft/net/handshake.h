@@ -12,11 +12,11 @@
 /// a cluster can be upgraded one member at a time. After the handshake, empty frames are
 /// keepalives.
 ///
-///     incarnations := 255:u8 numbers:byte*      (coordination/incarnations.h)
+///     announcement := 255:u8 byte*              (coordination/announcement.h)
 ///
 /// From version 2, the first reply only settles the version. The dialer then sends its
-/// incarnations, and a second reply accepts or rejects it. Whenever they change, it sends them
-/// again before any other frame.
+/// announcement, and a second reply accepts or rejects it. Whenever that changes, it sends it again
+/// before any other frame.
 
 #include <cstdint>
 #include <expected>
@@ -29,10 +29,10 @@ namespace raft::net {
 /// The largest frame accepted from an unauthenticated connection, in bytes.
 inline constexpr std::uint32_t max_handshake_bytes = 16 << 10;
 
-/// The first version in which the dialer sends its incarnations.
-inline constexpr std::uint32_t incarnations_version = 2;
-/// In those versions, only a frame with incarnations starts with this.
-inline constexpr std::string_view incarnations_prefix = "\xff";
+/// The first version in which the dialer sends an announcement.
+inline constexpr std::uint32_t announcement_version = 2;
+/// In those versions, only a frame with an announcement starts with this.
+inline constexpr std::string_view announcement_prefix = "\xff";
 
 /// The protocol versions that a program supports, inclusive. Versions start at 1.
 struct VersionRange {

@@ -1,6 +1,6 @@
 #include "raft/net/incarnations_file.h"
 
-#include <random>
+#include <utility>
 
 #include "raft/net/small_file.h"
 #include "raft/storage/log_reader.h"
@@ -8,12 +8,6 @@
 
 namespace raft::net {
 namespace {
-
-// Never 0, which stands for no number in raftd's hello.
-std::uint64_t random_incarnation() {
-  std::random_device device;
-  return std::uint64_t{device()} << 32 | device() | 1;
-}
 
 std::expected<void, std::string> copy_to_inventory(const Incarnations& known,
                                                    storage::FileDisk& root) {
@@ -36,6 +30,13 @@ std::expected<Incarnations, std::string> read_incarnations(const storage::DiskRe
   return std::unexpected("the file 'incarnations' is corrupt.\n" + storage::remedy_of_damage());
 }
 
+// The inventory follows, so that it never has more numbers than the file.
+std::expected<void, std::string> write_incarnations(const Incarnations& known,
+                                                    storage::FileDisk& root) {
+  if (auto done = replace_small_file(incarnations_file, known.encode(), root); !done) return done;
+  return copy_to_inventory(known, root);
+}
+
 std::optional<FileMismatch> check_incarnations(const Incarnations& known,
                                                const LogInventory& inventory) {
   if (inventory.incarnations.empty()) return std::nullopt;  // a replica of release 0.8 wrote it
@@ -55,39 +56,6 @@ std::expected<void, std::string> forget_peers(Incarnations::Member self, storage
   if (const auto number = known->find(self)) alone.set(self, *number);
   if (auto copied = copy_to_inventory(alone, root); !copied) return copied;
   return replace_small_file(incarnations_file, alone.encode(), root);
-}
-
-std::expected<IncarnationsFile, std::string> IncarnationsFile::open(const Owner& owner,
-                                                                    storage::FileDisk root) {
-  const auto known = read_incarnations(root);
-  if (!known) return std::unexpected(known.error());
-  Incarnations next = *known;
-  if (owner.new_log || !next.find(owner.self)) next.set(owner.self, random_incarnation());
-  if (owner.origin != 0 && !next.find(Incarnations::origin)) {
-    next.set(Incarnations::origin, owner.origin);
-  }
-  IncarnationsFile file(owner.self, *known, std::move(root));
-  if (const auto stored = file.store(std::move(next)); !stored) {
-    return std::unexpected(stored.error());
-  }
-  return file;
-}
-
-std::expected<void, IncarnationsFile::Rejection> IncarnationsFile::admit(
-    Incarnations::Member peer, const Incarnations& theirs) {
-  auto merged = known_.merge(self_, peer, theirs);
-  if (!merged) return std::unexpected(Rejection{.conflict = merged.error()});
-  const auto stored = store(*std::move(merged));
-  if (!stored) return std::unexpected(Rejection{.disk_error = stored.error()});
-  return {};
-}
-
-// The inventory follows, so that it never has more numbers than the file.
-std::expected<void, std::string> IncarnationsFile::store(Incarnations next) {
-  if (next == known_) return {};
-  if (auto done = replace_small_file(incarnations_file, next.encode(), root_); !done) return done;
-  known_ = std::move(next);
-  return copy_to_inventory(known_, root_);
 }
 
 }  // namespace raft::net

@@ -33,5 +33,5 @@ set_target_properties(raft-net PROPERTIES UNITY_BUILD_MODE GROUP)
 get_target_property(net_sources raft-net SOURCES)
 set_source_files_properties(${net_sources} PROPERTIES UNITY_GROUP protocol)
 set_source_files_properties(net/event_loop.cpp net/socket.cpp PROPERTIES UNITY_GROUP asio)
-set_source_files_properties(net/replica_changes.cpp net/replica_core.cpp net/replica_requests.cpp
-  PROPERTIES UNITY_GROUP core)
+set_source_files_properties(net/replica_changes.cpp net/replica_core.cpp net/replica_peers.cpp
+  net/replica_requests.cpp PROPERTIES UNITY_GROUP core)

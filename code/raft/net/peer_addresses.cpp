@@ -18,18 +18,28 @@ void PeerAddresses::introduce(ReplicaId peer, std::string address) {
   introduced_.emplace_back(peer, std::move(address));
 }
 
-std::optional<Members> PeerAddresses::update(const Roster& latest, ServerSet slots,
-                                             const Roster& committed) {
-  if (last_.roster == latest && last_.slots == slots && last_.introduced == introduced_) {
+std::optional<Routes> PeerAddresses::update(const Roster& latest, ServerSet slots,
+                                            const Roster& committed, const Members& requested) {
+  if (last_.roster == latest && last_.slots == slots && last_.introduced == introduced_ &&
+      last_.requested == requested) {
     return std::nullopt;
   }
-  last_ = {latest, slots, introduced_};
-  Members peers = to_members(latest, slots);
+  last_ = {latest, slots, introduced_, requested};
+  const Members logged = to_members(latest, slots);
+  Routes routes;
+  const auto add = [&](ReplicaId id, const std::string& address) {
+    if (!std::ranges::contains(routes[id], address)) routes[id].push_back(address);
+  };
+  // A peer knows its own address better than a log that may be out of date.
   for (const auto& [id, address] : introduced_) {
-    // A peer knows its own address better than a log that may be out of date.
-    if (peers.contains(id) || id > committed.holder(slot_of(id)).value) peers[id] = address;
+    if (logged.contains(id) || id > committed.holder(slot_of(id)).value) add(id, address);
   }
-  return peers;
+  // But a peer that has moved since then stays silent until we connect to it.
+  for (const auto& [id, address] : logged) {
+    add(id, address);
+    if (const auto found = requested.find(id); found != requested.end()) add(id, found->second);
+  }
+  return routes;
 }
 
 }  // namespace raft::net

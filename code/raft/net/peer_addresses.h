@@ -9,6 +9,7 @@
 
 #include "raft/core/roster.h"
 #include "raft/core/server_set.h"
+#include "raft/net/replica_core.h"
 #include "raft/net/replica_types.h"
 
 namespace raft::net {
@@ -20,7 +21,9 @@ class PeerAddresses {
   /// Returns the peers to dial, or nothing if no input has changed since the last call.
   /// @param slots      the ones to dial among those of `latest`
   /// @param committed  the roster of a configuration that is known to be committed
-  std::optional<Members> update(const Roster& latest, ServerSet slots, const Roster& committed);
+  /// @param requested  the addresses in pending calls of add_member()
+  std::optional<Routes> update(const Roster& latest, ServerSet slots, const Roster& committed,
+                               const Members& requested);
 
  private:
   using Introductions = std::vector<std::pair<ReplicaId, std::string>>;
@@ -31,6 +34,7 @@ class PeerAddresses {
     Roster roster;
     ServerSet slots;
     Introductions introduced;
+    Members requested;
   } last_;
 };
 

@@ -48,7 +48,7 @@ class PeerTransport::Impl {
   void accept(std::unique_ptr<Socket> socket);
   void receive(ConnectionId id, std::string_view frame);
   void receive_hello(Accepted& accepted, std::string_view frame);
-  void receive_incarnations(Accepted& accepted, std::string_view incarnations);
+  void receive_announcement(Accepted& accepted, std::string_view announcement);
   void finish_handshake(Accepted& accepted);
   void send_reply(Accepted& accepted, const HelloReply& reply);
   std::expected<Access, std::string> admit(const Inbound& info) const;
@@ -61,7 +61,6 @@ class PeerTransport::Impl {
   const Handlers handlers_;
   const std::uint64_t instance_ = random_instance();
   std::string hello_payload_;
-  std::string incarnations_;
   std::map<std::uint64_t, std::unique_ptr<Dialer>> dialers_;
   ConnectionId last_id_ = 0;
   // Shared, so that a handler can close the connection that it is called for.
@@ -77,7 +76,9 @@ void PeerTransport::Impl::dial(std::uint64_t peer, const std::vector<std::string
     return Hello{options_.versions, options_.cluster, options_.self, peer,
                  instance_,         hello_payload_};
   };
-  handlers.incarnations = [this] { return std::string_view(incarnations_); };
+  handlers.make_announcement = [this, peer](std::uint32_t version) {
+    return handlers_.make_announcement ? handlers_.make_announcement(peer, version) : "";
+  };
   handlers.on_connected = [this, peer](std::uint32_t version) {
     call_if_set(handlers_.on_connected, peer, version);
   };
@@ -119,8 +120,8 @@ void PeerTransport::Impl::receive(ConnectionId id, std::string_view frame) {
   const std::shared_ptr<Accepted> accepted = inbound_.at(id);
   const std::uint32_t version = accepted->info.version;
   if (version == 0) return receive_hello(*accepted, frame);
-  if (version >= incarnations_version && frame.starts_with(incarnations_prefix)) {
-    return receive_incarnations(*accepted, frame.substr(incarnations_prefix.size()));
+  if (version >= announcement_version && frame.starts_with(announcement_prefix)) {
+    return receive_announcement(*accepted, frame.substr(announcement_prefix.size()));
   }
   if (!accepted->established) return fail(id, {Failure::Kind::protocol, malformed_handshake});
   call_if_set(handlers_.on_frame, accepted->info, frame);
@@ -135,13 +136,13 @@ void PeerTransport::Impl::receive_hello(Accepted& accepted, std::string_view fra
   const auto version = negotiate(info.hello.versions, options_.versions);
   if (!version) return send_reply(accepted, {.reason = version.error()});
   info.version = *version;
-  if (info.version < incarnations_version) return finish_handshake(accepted);
+  if (info.version < announcement_version) return finish_handshake(accepted);
   send_reply(accepted, {.version = info.version, .instance = instance_});
 }
 
-void PeerTransport::Impl::receive_incarnations(Accepted& accepted, std::string_view incarnations) {
+void PeerTransport::Impl::receive_announcement(Accepted& accepted, std::string_view announcement) {
   Inbound& info = accepted.info;
-  info.incarnations = incarnations;
+  info.announcement = announcement;
   if (!accepted.established) return finish_handshake(accepted);
   const auto access = admit(info);
   if (!access) return fail(info.id, {Failure::Kind::rejected, access.error()});
@@ -223,9 +224,8 @@ void PeerTransport::set_hello_payload(std::string payload) {
   impl_->hello_payload_ = std::move(payload);
 }
 
-void PeerTransport::set_incarnations(std::string incarnations) {
-  impl_->incarnations_ = std::move(incarnations);
-  for (const auto& [peer, dialer] : impl_->dialers_) dialer->update_incarnations();
+void PeerTransport::update_announcements() {
+  for (const auto& [peer, dialer] : impl_->dialers_) dialer->update_announcement();
 }
 
 void PeerTransport::set_peers(const Peers& peers) {

@@ -42,7 +42,7 @@ struct Inbound {
   Hello hello = {};
   std::uint32_t version = 0;  ///< the negotiated one
   Access access = Access::guest;
-  std::optional<std::string> incarnations = {};  ///< the dialer's latest; none in version 1
+  std::string announcement = {};  ///< the dialer's latest; empty in version 1
 };
 
 /// Use it on the loop's thread, or while the loop is not running. Destroy it before the loop.
@@ -53,12 +53,14 @@ class PeerTransport {
   struct Handlers {
     /// Accepts a connection, or returns the reason to send to the dialer. It must check the hello's
     /// cluster and receiver. If empty, every connection is rejected. It is called again whenever
-    /// the dialer's incarnations change, and the connection closes unless the result is the same.
+    /// the dialer's announcement changes, and the connection closes unless the result is the same.
     std::function<std::expected<Access, std::string>(const Inbound&)> on_hello = {};
     std::function<void(const Inbound&, std::string_view frame)> on_frame = {};
     /// An inbound connection has failed or was rejected, possibly before its hello.
     std::function<void(const Inbound&, const Failure&)> on_inbound_failure = {};
 
+    /// Returns the announcement for a peer. Unlike the others, update_announcements() calls it too.
+    std::function<std::string(std::uint64_t peer, std::uint32_t version)> make_announcement = {};
     std::function<void(std::uint64_t peer, std::uint32_t version)> on_connected = {};
     /// A frame that the peer sent with reply().
     std::function<void(std::uint64_t peer, std::string_view frame)> on_reply = {};
@@ -79,8 +81,9 @@ class PeerTransport {
   std::expected<std::uint16_t, std::string> listen(const std::vector<Address>& ips);
   /// Sets the payload of later hellos. The whole hello must fit in max_handshake_bytes.
   void set_hello_payload(std::string payload);
-  /// Each peer that supports incarnations_version receives these before any later frame.
-  void set_incarnations(std::string incarnations);
+  /// Sends a new announcement to each connected peer whose announcement has changed, before any
+  /// later frame.
+  void update_announcements();
   /// Dials peers that are new or have new addresses, and disconnects from those not listed.
   void set_peers(const Peers& peers);
   bool connected(std::uint64_t peer) const;

@@ -19,6 +19,7 @@
 #include "raft/net/id_table.h"
 #include "raft/net/peer_transport.h"
 #include "raft/net/pending_requests.h"
+#include "raft/net/record_files.h"
 #include "raft/net/replica_admission.h"
 #include "raft/net/replica_core.h"
 #include "raft/net/replica_directory.h"
@@ -47,7 +48,7 @@ void log_to_stderr(std::string_view message) {
 // Connects the deterministic core to threads, sockets and files.
 class Replica::Impl {
  public:
-  Impl(ReplicaOptions options, ReplicaCore core, ReplicaAdmission admission, storage::FileDisk log);
+  Impl(ReplicaOptions options, ReplicaCore core, ReplicaDirectory directory);
   ~Impl() { stop(); }
 
   std::expected<void, std::string> start(const std::vector<Address>& ips, ReplicaTls tls);
@@ -59,7 +60,6 @@ class Replica::Impl {
  private:
   PeerTransport::Handlers handlers();
   std::expected<Access, std::string> admit(const Inbound& inbound);
-  void stop_if_replaced();
   void tick();
   bool turn();
   void submit_queued();
@@ -68,11 +68,12 @@ class Replica::Impl {
   bool on_own_thread() const { return std::this_thread::get_id() == thread_; }
 
   const ReplicaOptions options_;
+  const Configuration initial_;
   EventLoop loop_;
   RequestQueue queue_;
   std::atomic<std::thread::id> thread_;  // the one that may use the members below
   ReplicaCore core_;
-  std::optional<ReplicaAdmission> admission_;  // holds the directory's lock
+  std::unique_ptr<RecordFiles> records_;  // holds the directory's lock
   std::atomic<bool> disk_failed_ = false;
   std::optional<DiskThread> disk_;
   ReplicaTls tls_;
@@ -85,10 +86,12 @@ class Replica::Impl {
   std::once_flag stop_once_;
 };
 
-Replica::Impl::Impl(ReplicaOptions options, ReplicaCore core, ReplicaAdmission admission,
-                    storage::FileDisk log)
-    : options_(std::move(options)), core_(std::move(core)), admission_(std::move(admission)) {
-  disk_.emplace(std::move(log), [this](std::vector<storage::DiskCompletion> done) {
+Replica::Impl::Impl(ReplicaOptions options, ReplicaCore core, ReplicaDirectory directory)
+    : options_(std::move(options)),
+      initial_(std::move(directory.initial)),
+      core_(std::move(core)),
+      records_(std::move(directory.records)) {
+  disk_.emplace(std::move(directory.log), [this](std::vector<storage::DiskCompletion> done) {
     if (!done.empty() && done.back().error) disk_failed_ = true;
     loop_.post([this, completions = std::move(done)] {
       for (const storage::DiskCompletion& completion : completions) core_.completed(completion);
@@ -102,11 +105,11 @@ std::expected<void, std::string> Replica::Impl::start(const std::vector<Address>
   transport_.emplace(loop_,
                      TransportOptions{.cluster = owner_of(options_).cluster,
                                       .self = options_.id,
-                                      .versions = {.max = incarnations_version},
+                                      .versions = {.min = coordination::numbers_version,
+                                                   .max = coordination::starts_version},
                                       .tls = tls_.provider()},
                      handlers());
-  transport_->set_hello_payload(admission_->hello_payload());
-  transport_->set_incarnations(admission_->incarnations().known().encode());
+  transport_->set_hello_payload(hello_payload(initial_, options_.members.at(options_.id)));
   if (const auto port = transport_->listen(ips); !port) {
     return std::unexpected("cannot listen on " + listen_address_of(options_) + ": " + port.error());
   }
@@ -127,15 +130,16 @@ PeerTransport::Handlers Replica::Impl::handlers() {
     log("closing the connection from " + inbound.remote_address + ": malformed frame");
     transport_->close(inbound.id);
   };
+  handlers.make_announcement = [this](ReplicaId peer, std::uint32_t version) {
+    return encode(core_.announcement_for(peer), version);
+  };
   handlers.on_connected = [this](ReplicaId peer, std::uint32_t version) {
-    core_.set_version(peer, version);
-    core_.set_reachable(peer, true);
+    core_.connected(peer, version);
     if (logged_failures_.erase(peer) > 0) log("connected to replica " + std::to_string(peer));
   };
   handlers.on_outbound_failure = [this](ReplicaId peer, const Failure& failure) {
-    core_.set_reachable(peer, false);
-    admission_->dial_failed(peer, failure);
-    if (admission_->stop_reason()) return stop_if_replaced();
+    core_.disconnected(peer, failure.reason);
+    if (core_.stopped()) return;
     if (std::exchange(logged_failures_[peer], failure.reason) == failure.reason) return;
     log("cannot reach replica " + std::to_string(peer) + ": " + failure.reason);
   };
@@ -143,19 +147,9 @@ PeerTransport::Handlers Replica::Impl::handlers() {
 }
 
 std::expected<Access, std::string> Replica::Impl::admit(const Inbound& inbound) {
-  auto address = admission_->admit(inbound);
-  stop_if_replaced();
-  if (!address) return std::unexpected(address.error());
-  transport_->set_incarnations(admission_->incarnations().known().encode());
-  core_.introduce(inbound.hello.sender, *std::move(address));
-  return Access::member;
-}
-
-void Replica::Impl::stop_if_replaced() {
-  const std::optional<std::string>& reason = admission_->stop_reason();
-  if (!reason || core_.stopped()) return;
-  log("stopped: " + *reason);
-  core_.stop(*reason);
+  return read_hello(inbound, owner_of(options_), initial_)
+      .and_then([this](const ReplicaCore::Peer& peer) { return core_.admit(peer); })
+      .transform([] { return Access::member; });
 }
 
 void Replica::Impl::submit_queued() {
@@ -179,13 +173,12 @@ bool Replica::Impl::turn() {
   submit_queued();
   ReplicaCore::Outputs out = core_.proceed();
   if (out.peers) {
-    PeerTransport::Peers peers;
-    for (const auto& [id, address] : *out.peers) peers[id] = {address};
-    transport_->set_peers(peers);
-    for (const auto& [id, address] : peers) core_.set_reachable(id, transport_->connected(id));
+    transport_->set_peers(*out.peers);
+    for (const auto& [id, addresses] : *out.peers) {
+      if (!transport_->connected(id)) core_.disconnected(id);
+    }
   }
-  // A member that starts later must not learn the number of the wrong directory.
-  if (admission_->stop_reason()) transport_->set_peers({});
+  if (out.announce) transport_->update_announcements();
   // The frames go first, because a follower's write starts later than ours and is waited for too.
   for (auto& [peer, frame] : out.frames) transport_->send(peer, std::exchange(frame, {}));
   transport_->flush();
@@ -250,15 +243,15 @@ void Replica::Impl::stop() {
     transport_.reset();
     disk_.reset();
     if (!disk_failed_) record_clean_stop();
-    admission_.reset();
+    records_.reset();
   });
 }
 
 void Replica::Impl::record_clean_stop() {
   auto disk = storage::FileDisk::open(options_.directory + "/log");
   if (!disk) return log(disk.error().text);
-  const auto recorded = record_log_end(options_.directory, owner_of(options_),
-                                       admission_->incarnations().root(), *disk);
+  const auto recorded =
+      record_log_end(options_.directory, owner_of(options_), records_->root(), *disk);
   if (!recorded) log(recorded.error());
 }
 
@@ -271,17 +264,20 @@ std::expected<std::unique_ptr<Replica>, std::string> Replica::start(const Replic
   auto tls = ReplicaTls::load(options.tls);
   if (!tls) return std::unexpected(tls.error());
   const storage::LogOwner owner = settings->log.owner;
-  auto directory = ReplicaDirectory::open(options.directory, owner, settings->initial);
+  auto directory = ReplicaDirectory::open(options, settings->initial);
   if (!directory) return std::unexpected(directory.error());
+  RecordFiles& records = *directory->records;
   settings->initial = directory->initial;
+  settings->admission = records.admission_settings();
   auto core = ReplicaCore::start(*settings, machine, directory->log);
   if (!core) return std::unexpected(options.directory + ": " + core.error());
-  const auto recorded = record_log_end(options.directory, owner, directory->root, directory->log);
+  if (const auto refused = core->status().stopped) return std::unexpected(*refused);
+  const auto recorded = record_log_end(options.directory, owner, records.root(), directory->log);
   if (!recorded) return std::unexpected(recorded.error());
-  auto admission = ReplicaAdmission::open(options, directory->initial, std::move(directory->root));
-  if (!admission) return std::unexpected(admission.error());
-  auto impl = std::make_unique<Impl>(options, *std::move(core), *std::move(admission),
-                                     std::move(directory->log));
+  if (const auto stored = records.store_own_number(); !stored) {
+    return std::unexpected(options.directory + ": " + stored.error());
+  }
+  auto impl = std::make_unique<Impl>(options, *std::move(core), *std::move(directory));
   const auto started = impl->start(*ips, *std::move(tls));
   if (!started) return std::unexpected(started.error());
   return std::unique_ptr<Replica>(new Replica(std::move(impl)));

@@ -1,27 +1,23 @@
 #include "raft/net/replica_admission.h"
 
-#include <filesystem>
-#include <system_error>
 #include <utility>
 
 #include "raft/core/checksum.h"
 #include "raft/net/address.h"
-#include "raft/net/replica_files.h"
-#include "raft/net/replica_membership.h"
 #include "raft/storage/encoding.h"
 
 namespace raft::net {
 namespace {
 
-// The dialer recognizes this text, so it is part of the protocol.
+using coordination::Admission;
+
+// The dialer recognizes these two texts, so they are part of the protocol.
 constexpr const char* met_with_another_directory = "it has met this replica with another directory";
-constexpr const char* started_with_another_directory =
-    "it was started with another directory than before, and has stopped";
+constexpr const char* met_with_later_directory =
+    "it has met this replica with a later state of its directory";
 
-Incarnations::Member incarnation_key(ReplicaId id) { return {slot_of(id), id}; }
-
-std::string describe_two_histories(Incarnations::Member member) {
-  if (member == Incarnations::origin) {
+std::string describe_two_histories(Admission::Member member) {
+  if (member == coordination::Incarnations::origin) {
     return "it has another history, from another cluster or recovery with the same cluster_name. "
            "Both keep their logs. A replica that is added needs an empty directory";
   }
@@ -32,97 +28,85 @@ std::string describe_two_histories(Incarnations::Member member) {
 
 }  // namespace
 
-std::expected<ReplicaAdmission, std::string> ReplicaAdmission::open(const ReplicaOptions& options,
-                                                                    const Configuration& initial,
-                                                                    storage::FileDisk root) {
-  const std::uint32_t checksum = crc32c(raft::encode(initial.roster));
-  const Incarnations::Member self = incarnation_key(options.id);
-  // Founders derive their origin, because they start separately. A recovery has stored its own.
-  auto file = IncarnationsFile::open({.self = self, .origin = checksum}, std::move(root));
-  if (!file) return std::unexpected(options.directory + ": " + file.error());
-  const bool recovered = checksum != 0 && file->known().find(Incarnations::origin) != checksum;
-  if (options.join && recovered && !file->known().knows_peers(self)) {
-    return std::unexpected(options.directory +
-                           ": recover_cluster() made this directory a cluster of its own, so it "
-                           "cannot join another. To join, use an empty directory. To run the "
-                           "recovered cluster, set join to false");
-  }
-  return ReplicaAdmission(options, checksum, *std::move(file));
+std::uint32_t initial_checksum(const Configuration& initial) {
+  return crc32c(raft::encode(initial.roster));
 }
 
-ReplicaAdmission::ReplicaAdmission(const ReplicaOptions& options, std::uint32_t initial_checksum,
-                                   IncarnationsFile incarnations)
-    : owner_(owner_of(options)),
-      address_(options.members.at(options.id)),
-      directory_(options.directory),
-      initial_checksum_(initial_checksum),
-      incarnations_(std::move(incarnations)) {}
-
-std::string ReplicaAdmission::hello_payload() const {
+std::string hello_payload(const Configuration& initial, std::string_view address) {
   std::string payload;
-  storage::Encoder(payload).u32(initial_checksum_);
-  return payload + address_;
+  storage::Encoder(payload).u32(initial_checksum(initial));
+  return payload.append(address);
 }
 
-std::expected<std::string, std::string> ReplicaAdmission::admit(const Inbound& inbound) {
+std::expected<ReplicaCore::Peer, std::string> read_hello(const Inbound& inbound,
+                                                         const storage::LogOwner& owner,
+                                                         const Configuration& initial) {
   const Hello& hello = inbound.hello;
-  if (hello.cluster != owner_.cluster) return std::unexpected("it belongs to another cluster");
-  if (hello.receiver != owner_.member) {
-    return std::unexpected("its address belongs to replica " + std::to_string(owner_.member));
+  if (hello.cluster != owner.cluster) return std::unexpected("it belongs to another cluster");
+  if (hello.receiver != owner.member) {
+    return std::unexpected("its address belongs to replica " + std::to_string(owner.member));
   }
   storage::Decoder payload(hello.payload);
-  const std::uint32_t checksum = payload.u32();
-  if (hello.sender == 0 || !parse_address(payload.rest())) {
+  const std::uint32_t theirs = payload.u32();
+  auto announcement = coordination::decode_announcement(inbound.announcement, inbound.version);
+  if (hello.sender == 0 || !parse_address(payload.rest()) || !announcement) {
     return std::unexpected("malformed handshake");
   }
-  if (checksum != 0 && initial_checksum_ != 0 && checksum != initial_checksum_) {
+  if (const std::uint32_t ours = initial_checksum(initial);
+      theirs != 0 && ours != 0 && theirs != ours) {
     return std::unexpected(
-        "it started with different initial members; a replica that is added later needs the join "
-        "option and an empty directory");
+        "it started with different initial members. Check that each replica has its own directory. "
+        "If members was wrong at a replica's first start, or it should have had the join option, "
+        "correct that and give it an empty directory");
   }
-  if (const auto checked = check_incarnations(inbound); !checked) {
-    return std::unexpected(checked.error());
-  }
-  return std::string(payload.rest());
+  return ReplicaCore::Peer{.id = hello.sender,
+                           .address = std::string(payload.rest()),
+                           .announcement = *std::move(announcement),
+                           .certificate_names = inbound.certificate_names};
 }
 
-std::expected<void, std::string> ReplicaAdmission::check_incarnations(const Inbound& inbound) {
-  if (stop_reason_) return std::unexpected(started_with_another_directory);
-  if (!inbound.incarnations) return {};  // it runs release 0.8
-  const auto theirs = Incarnations::decode(*inbound.incarnations);
-  if (!theirs) return std::unexpected("malformed handshake");
-  const auto admitted = incarnations_.admit(incarnation_key(inbound.hello.sender), *theirs);
-  if (admitted) return {};
-  const auto& [conflict, disk_error] = admitted.error();
-  if (!conflict) return std::unexpected(disk_error);
-  switch (conflict->kind) {
-    case Incarnations::Conflict::Kind::peer_replaced:
-      return std::unexpected(met_with_another_directory);
-    case Incarnations::Conflict::Kind::self_replaced:
-      note_replaced(inbound.hello.sender);
-      return std::unexpected(started_with_another_directory);
-    case Incarnations::Conflict::Kind::two_histories:
+std::string describe(const Admission::Rejection& rejection) {
+  using enum Admission::Rejection::Kind;
+  switch (rejection.kind) {
+    case peer_replaced:
+      return met_with_another_directory;
+    case peer_outdated:
+      return met_with_later_directory;
+    case self_refused:
+      return "it was started with an empty, old or foreign directory, and has stopped";
+    case two_histories:
+      return describe_two_histories(rejection.member);
+    case disk_error:
       break;
   }
-  return std::unexpected(describe_two_histories(conflict->member));
+  return rejection.error;
 }
 
-void ReplicaAdmission::dial_failed(ReplicaId peer, const Failure& failure) {
-  if (failure.reason == met_with_another_directory) note_replaced(peer);
+std::optional<Admission::Rejection::Kind> parse_rejection(std::string_view reason) {
+  if (reason == met_with_another_directory) return Admission::Rejection::Kind::peer_replaced;
+  if (reason == met_with_later_directory) return Admission::Rejection::Kind::peer_outdated;
+  return std::nullopt;
 }
 
-void ReplicaAdmission::note_replaced(ReplicaId witness) {
-  if (stop_reason_) return;
-  const std::string peer = "replica " + std::to_string(witness);
-  // A relative path would hide the usual cause, a start from another working directory.
-  std::error_code error;
-  const std::string path = std::filesystem::absolute(directory_, error);
-  stop_reason_ = peer + " has met this replica with another directory than " +
-                 (error ? directory_ : path) +
-                 ". Start it with the one that has its votes and log. If that is lost, remove this "
-                 "member and add a new one under a new ID. If this directory is the right one, "
-                 "stop and replace " +
-                 peer;
+std::string describe(const Admission::Refusal& refusal, const std::string& directory) {
+  const std::string peer = "replica " + std::to_string(refusal.peer);
+  const std::string remedy =
+      ". Start it with the one that has its votes and log. If that is lost, remove this member and "
+      "add a new one under a new ID";
+  if (refusal.outdated) {
+    return directory + " is an old copy: " + peer +
+           " has met this replica with a later state of the directory" + remedy;
+  }
+  return peer + " has met this replica with another directory than " + directory + remedy +
+         ". If this directory is the right one, stop and replace " + peer;
+}
+
+std::string describe_missing_founders(const std::vector<ReplicaId>& missing) {
+  std::string ids;
+  for (const ReplicaId id : missing) ids += (ids.empty() ? "" : ", ") + std::to_string(id);
+  return (missing.size() == 1 ? "waiting for replica " : "waiting for replicas ") + ids +
+         ". A new cluster forms once all of its initial members have connected to each other. If "
+         "the cluster is not new, this replica's directory is missing";
 }
 
 }  // namespace raft::net

@@ -1,6 +1,6 @@
 #pragma once
 /// @file
-/// Which peers a replica accepts, and what it tells the others.
+/// A replica's hello, and its words for the decisions of coordination/admission.h.
 ///
 ///     hello payload := initial_roster_checksum:u32 address
 
@@ -8,45 +8,37 @@
 #include <expected>
 #include <optional>
 #include <string>
+#include <string_view>
+#include <vector>
 
+#include "raft/coordination/admission.h"
 #include "raft/membership/configuration.h"
-#include "raft/net/incarnations_file.h"
 #include "raft/net/peer_transport.h"
+#include "raft/net/replica_core.h"
 #include "raft/net/replica_types.h"
 
 namespace raft::net {
 
-/// Belongs to the replica's thread.
-class ReplicaAdmission {
- public:
-  /// Takes over the lock of the replica's directory.
-  /// @param initial  from that directory; empty if the replica joined
-  static std::expected<ReplicaAdmission, std::string> open(const ReplicaOptions& options,
-                                                           const Configuration& initial,
-                                                           storage::FileDisk root);
+/// Founders derive the cluster's origin from this, because they start separately.
+/// @param initial  empty if the replica joined, which gives 0
+std::uint32_t initial_checksum(const Configuration& initial);
 
-  std::string hello_payload() const;
-  IncarnationsFile& incarnations() { return incarnations_; }
+std::string hello_payload(const Configuration& initial, std::string_view address);
 
-  /// Returns the peer's address, or the reason to send to it.
-  std::expected<std::string, std::string> admit(const Inbound& inbound);
-  /// A connection to the peer has failed.
-  void dial_failed(ReplicaId peer, const Failure& failure);
-  /// Set once a peer turns out to know this replica with another directory. It must then stop.
-  const std::optional<std::string>& stop_reason() const { return stop_reason_; }
+/// Returns the reason to send to a peer that is malformed, or was started for another cluster.
+std::expected<ReplicaCore::Peer, std::string> read_hello(const Inbound& inbound,
+                                                         const storage::LogOwner& owner,
+                                                         const Configuration& initial);
 
- private:
-  ReplicaAdmission(const ReplicaOptions& options, std::uint32_t initial_checksum,
-                   IncarnationsFile incarnations);
-  std::expected<void, std::string> check_incarnations(const Inbound& inbound);
-  void note_replaced(ReplicaId witness);
+/// The reason to send to the peer.
+std::string describe(const coordination::Admission::Rejection& rejection);
+/// The inverse of describe(), for the rejections that make the dialer stop.
+std::optional<coordination::Admission::Rejection::Kind> parse_rejection(std::string_view reason);
 
-  storage::LogOwner owner_;
-  std::string address_;
-  std::string directory_;
-  std::uint32_t initial_checksum_;  // 0 if the replica joined
-  IncarnationsFile incarnations_;
-  std::optional<std::string> stop_reason_;
-};
+/// Why a replica in `directory` has stopped, and the remedy.
+std::string describe(const coordination::Admission::Refusal& refusal, const std::string& directory);
+
+/// Why a founder serves nothing yet.
+std::string describe_missing_founders(const std::vector<ReplicaId>& missing);
 
 }  // namespace raft::net

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "raft/coordination/backlog.h"
+#include "raft/net/replica_admission.h"
 #include "raft/net/replica_core_impl.h"
 #include "raft/wire/datagram.h"
 
@@ -36,6 +37,8 @@ bool ReplicaCore::Impl::receive_raft(ReplicaId sender, std::string_view datagram
   }
   message.from_member = {sender};
   message.to_member = {self()};
+  if (!admission_.may_receive(message)) return true;
+  report_members(message);
   const auto leadership = [this] { return std::pair(term(), node().known_leader()); };
   const auto before = leadership();
   if (!is_early_acknowledgment(sender, message)) server_.handle(message);
@@ -74,6 +77,9 @@ void ReplicaCore::Impl::advance() {
   review_attempts();
   if (const auto file = server_.take_corrupt_snapshot()) {
     out_.log.push_back("snapshot " + *file + " is corrupt and will be replaced; check the disk");
+  }
+  if (const auto error = admission_.take_error()) {
+    out_.log.push_back("cannot vote or replicate until this start is recorded: " + *error);
   }
   update_peers();
   report_leader();
@@ -115,6 +121,7 @@ void ReplicaCore::Impl::send(std::vector<Message> messages) {
   const bool ticked = std::exchange(last_turn_, now_) != now_;
   const bool release = ticked || graceful_stop_.begun();
   for (Message& message : commit_notices_.filter(std::move(messages), node(), release)) {
+    if (!admission_.may_send(message)) continue;
     const ReplicaId receiver = message.to_member.value;
     const std::string datagram = wire::encode({.cluster = settings_.log.owner.cluster,
                                                .sender = self(),
@@ -122,25 +129,6 @@ void ReplicaCore::Impl::send(std::vector<Message> messages) {
                                                .message = std::move(message)});
     out_.frames.emplace_back(receiver, encode(RaftFrame{datagram}));
   }
-}
-
-bool ReplicaCore::Impl::is_removed(ReplicaId id) const {
-  return coordination::was_removed(slot_of(id), {id}, committed_configuration());
-}
-
-void ReplicaCore::Impl::note_contact(ReplicaId id) {
-  if (is_removed(id)) dial_removed_until_ = now_ + timing().election_timeout_max;
-}
-
-// A removed replica is dialed only while it shows signs of life, so that it learns of its removal.
-ServerSet ReplicaCore::Impl::slots_to_dial() const {
-  ServerSet slots = node().peers;
-  if (now_ < dial_removed_until_) return slots;
-  for (const ServerId peer : node().peers) {
-    const ReplicaId id = node().roster().holder(peer).value;
-    if (is_removed(id) && !reachable_.contains(id)) slots = slots.without(peer);
-  }
-  return slots;
 }
 
 ServerSet ReplicaCore::Impl::connected_slots() const {
@@ -157,15 +145,6 @@ ServerSet ReplicaCore::Impl::voters_to_avoid() const {
   if (avoided.empty()) return avoided;
   const ServerSet others = (connected_slots() & configuration().voters).without(slot());
   return avoided.contains_all(others) ? ServerSet{} : avoided;
-}
-
-void ReplicaCore::Impl::update_peers() {
-  // A leader appends a configuration only after the previous one has committed.
-  const Roster& committed = node().previous_configuration().roster;
-  out_.peers = addresses_.update(node().roster(), slots_to_dial(), committed);
-  if (!out_.peers) return;
-  std::erase_if(reachable_,
-                [&](ReplicaId id) { return id != self() && !out_.peers->contains(id); });
 }
 
 void ReplicaCore::Impl::report_leader() {
@@ -210,7 +189,10 @@ RequestId ReplicaCore::submit(Request request) {
 
 void ReplicaCore::tick() {
   if (impl_->stopped_) return;
-  impl_->server_.handle(Tick{});
+  if (!impl_->is_idle()) impl_->server_.handle(Tick{});
+  if (impl_->admission_.should_report_founders()) {
+    impl_->out_.log.push_back(describe_missing_founders(impl_->admission_.missing_founders()));
+  }
   const Timing& timing = impl_->timing();
   impl_->pending_.tick(++impl_->now_, impl_->leader(), timing.election_timeout_min,
                        impl_->pacer().behind());
@@ -224,6 +206,7 @@ void ReplicaCore::missed_ticks(std::uint64_t count) {
   if (impl_->stopped_) return;
   impl_->now_ += count;
   impl_->review_due_ = true;
+  if (impl_->is_idle()) return;
   const auto made_up = std::min<std::uint64_t>(count, impl_->timing().heartbeat_interval);
   for (std::uint64_t i = 0; i < made_up; ++i) impl_->server_.handle(Tick{});
 }
@@ -239,6 +222,8 @@ bool ReplicaCore::receive(ReplicaId sender, std::string_view frame) {
     impl_->receive_forwarded(sender, std::move(*forwarded));
   } else if (const auto* const notice = std::get_if<BacklogNotice>(&*decoded)) {
     impl_->lagging_followers_.receive(sender, *notice, impl_->now_);
+  } else if (auto* const report = std::get_if<MembersFrame>(&*decoded)) {
+    impl_->reported_members_.receive(slot_of(sender), std::move(report->members));
   } else {
     impl_->receive_response(sender, std::get<ResponseFrame>(*decoded));
   }
@@ -249,31 +234,23 @@ void ReplicaCore::completed(const storage::DiskCompletion& completion) {
   if (!impl_->stopped_) impl_->server_.completed(completion);
 }
 
-void ReplicaCore::introduce(ReplicaId peer, std::string address) {
-  if (slot_of(peer) == slot_of(impl_->self())) return;
-  impl_->note_contact(peer);
-  impl_->addresses_.introduce(peer, std::move(address));
+std::expected<void, std::string> ReplicaCore::admit(const Peer& peer) { return impl_->admit(peer); }
+
+coordination::Announcement ReplicaCore::announcement_for(ReplicaId peer) const {
+  return impl_->admission_.announcement_for(member_of(peer));
 }
 
-void ReplicaCore::set_reachable(ReplicaId peer, bool reachable) {
-  if (reachable) {
-    impl_->reachable_.insert(peer);
-  } else {
-    impl_->reachable_.erase(peer);
-    if (peer == impl_->leader_) impl_->leader_in_doubt_ = true;
-  }
+void ReplicaCore::connected(ReplicaId peer, std::uint32_t version) {
+  impl_->reachable_.insert(peer);
+  if (version >= members_frame_version) impl_->accepts_members_.insert(peer);
 }
 
-void ReplicaCore::set_version(ReplicaId peer, std::uint32_t version) {
-  if (version >= forwarded_reads_version) {
-    impl_->accepts_reads_.insert(peer);
-  } else {
-    impl_->accepts_reads_.erase(peer);
-  }
-}
-
-void ReplicaCore::stop(std::string reason) {
-  if (!impl_->stopped_) impl_->stopped_ = std::move(reason);
+void ReplicaCore::disconnected(ReplicaId peer, std::string_view reason) {
+  impl_->reachable_.erase(peer);
+  impl_->accepts_members_.erase(peer);
+  if (peer == impl_->leader_) impl_->leader_in_doubt_ = true;
+  if (const auto kind = parse_rejection(reason)) impl_->admission_.rejected_by(peer, *kind);
+  impl_->stop_if_refused();
 }
 
 void ReplicaCore::shut_down(std::string reason) {
@@ -287,6 +264,9 @@ bool ReplicaCore::stopped() const { return impl_->stopped_.has_value(); }
 ReplicaCore::Outputs ReplicaCore::proceed() {
   if (!impl_->stopped_) impl_->advance();
   if (impl_->stopped_) impl_->pending_.fail_all(*impl_->stopped_);
+  // A server with the wrong directory has nothing more to tell its peers.
+  if (impl_->admission_.refusal()) impl_->out_.peers.emplace();
+  impl_->out_.announce = impl_->admission_.take_changed();
   return std::exchange(impl_->out_, {});
 }
 
@@ -307,7 +287,8 @@ ReplicaStatus ReplicaCore::status() const {
           .term = node.current_term.value,
           .applied_index = impl_->server_.executed().value,
           .members = to_members(node.configuration().roster, node.configuration().voters),
-          .stopped = impl_->stopped_};
+          .stopped = impl_->stopped_,
+          .waiting_for = impl_->admission_.missing_founders()};
 }
 
 }  // namespace raft::net

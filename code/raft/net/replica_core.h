@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <expected>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -14,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/coordination/admission.h"
 #include "raft/membership/configuration.h"
 #include "raft/net/apply_pacer.h"
 #include "raft/net/replica_message.h"
@@ -33,6 +35,9 @@ struct Usage {
   friend Usage operator+(Usage a, Usage b) { return {a.count + b.count, a.bytes + b.bytes}; }
 };
 
+/// The addresses at which to try each peer, in order.
+using Routes = std::map<ReplicaId, std::vector<std::string>>;
+
 /// Not thread-safe. Deliver any number of inputs, then call proceed().
 class ReplicaCore {
  public:
@@ -48,11 +53,26 @@ class ReplicaCore {
     std::uint64_t entries_per_snapshot = 0;
     std::uint32_t entries_kept = Setup{}.entries_kept;
     Pacing pacing = {};
+    std::string address = {};  ///< its own, according to its options
+    /// The members according to its options. They count only for checking certificates.
+    Members listed = {};
+    std::string directory = {};  ///< for messages
+    coordination::Admission::Settings admission = {};
+  };
+
+  /// A peer that has connected, or has sent another announcement.
+  struct Peer {
+    ReplicaId id = 0;
+    std::string address = {};  ///< according to its options
+    coordination::Announcement announcement = {};
+    /// Nothing if the connection is not authenticated.
+    std::optional<std::vector<std::string>> certificate_names = {};
   };
 
   struct Outputs {
     storage::DiskOperations disk = {};
-    std::optional<Members> peers = {};  ///< whom to connect to, if that changed; do this first
+    std::optional<Routes> peers = {};  ///< whom to connect to, if that changed; do this first
+    bool announce = false;             ///< each peer needs announcement_for() before the frames
     /// The network may lose, reorder or duplicate frames.
     std::vector<std::pair<ReplicaId, std::string>> frames = {};
     std::vector<std::pair<RequestId, Result>> results = {};
@@ -71,19 +91,19 @@ class ReplicaCore {
   void tick();
   /// The last proceed() took so long that `count` ticks will not be delivered.
   void missed_ticks(std::uint64_t count);
-  /// Returns false if the frame is malformed.
+  /// The sender must have been admitted. Returns false if the frame is malformed.
   bool receive(ReplicaId sender, std::string_view frame);
   void completed(const storage::DiskCompletion& completion);
-  /// A peer has connected, and can be reached at `address`. It may be a member that was added by
-  /// an entry which this replica is still missing.
-  void introduce(ReplicaId peer, std::string address);
-  /// Whether the connection to a peer is up.
-  void set_reachable(ReplicaId peer, bool reachable);
-  /// The version that the connection to a peer has negotiated. Until then, it is taken to be 1.
-  void set_version(ReplicaId peer, std::uint32_t version);
-  /// Fails all pending and later requests.
-  void stop(std::string reason);
-  /// Calls stop() in a later proceed(), after a leader has transferred its leadership.
+  /// Returns the reason to send to a peer that is rejected. An accepted one may be a member that
+  /// was added by an entry which this replica is still missing.
+  std::expected<void, std::string> admit(const Peer& peer);
+  coordination::Announcement announcement_for(ReplicaId peer) const;
+  /// A peer has accepted our connection, in this version of the protocol.
+  void connected(ReplicaId peer, std::uint32_t version);
+  /// The connection to a peer is down.
+  /// @param reason  if the peer has rejected us, what its admit() returned
+  void disconnected(ReplicaId peer, std::string_view reason = {});
+  /// Fails all pending and later requests, after a leader has transferred its leadership.
   void shut_down(std::string reason);
   bool stopped() const;
 

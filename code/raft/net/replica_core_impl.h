@@ -1,11 +1,12 @@
 #pragma once
 /// @file
 /// The state of a ReplicaCore. It takes long to compile, so only replica_core.cpp,
-/// replica_requests.cpp and replica_changes.cpp include it.
+/// replica_requests.cpp, replica_changes.cpp and replica_peers.cpp include it.
 
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -24,6 +25,7 @@
 #include "raft/net/id_table.h"
 #include "raft/net/lagging_followers.h"
 #include "raft/net/machine_adapter.h"
+#include "raft/net/member_hosts.h"
 #include "raft/net/peer_addresses.h"
 #include "raft/net/pending_requests.h"
 #include "raft/net/replica_core.h"
@@ -45,6 +47,10 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
         attempts_(AttemptTag{stirred(settings_.log.salt)}.sequence() / 2) {
     server_.machine().defer_queries();
     server_.onlooker().configure(settings_.pacing, server_.node().log);
+    reported_members_.receive(slot_of(self()), settings_.listed);
+    is_expected_ = !has_unconfirmed_address();
+    if (!is_expected_) out_.log.push_back(describe_unconfirmed_address());
+    stop_if_refused();
   }
 
   ServerId slot() const override { return slot_of(self()); }
@@ -98,9 +104,7 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
   const Configuration& committed_configuration() const;
   ReplicaId leader() const;
   bool can_reach_leader() const { return !leader_in_doubt_ && reachable_.contains(leader()); }
-  bool is_removed(ReplicaId id) const;
-  void note_contact(ReplicaId id);
-  ServerSet slots_to_dial() const;
+  bool is_idle() const { return !is_expected_ || admission_.awaits_founders(); }
   ServerSet connected_slots() const;
   ServerSet voters_to_avoid() const;
   void transfer_if_behind();
@@ -132,7 +136,22 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
   std::string describe_catch_up(const Request& request) const;
   void settle_change();
 
+  std::expected<void, std::string> admit(const Peer& peer);
+  bool is_member_certificate(const std::vector<std::string>& names, const Peer& peer) const;
+  Members known_members() const;
+  void report_members(const Message& request);
+  void stop_if_refused();
+  bool is_removed(ReplicaId id) const;
+  void note_contact(ReplicaId id);
+  ServerSet slots_to_dial() const;
+  Members requested_addresses() const;
   void update_peers();
+  std::optional<std::string> stored_address() const;
+  bool has_unconfirmed_address();
+  bool confirms_address(const Request& request) const;
+  std::string describe_unconfirmed_address() const;
+  std::optional<std::string> reason_not_to_serve(const Request& request);
+
   void report_leader();
   void stop(std::string reason);
 
@@ -171,7 +190,15 @@ class ReplicaCore::Impl final : public coordination::LocalServer {
   std::optional<StartedChange> change_;  // the latest one that this replica has started
 
   std::set<ReplicaId> reachable_ = {self()};
-  std::set<ReplicaId> accepts_reads_;  // from a follower
+  std::set<ReplicaId> accepts_members_;  // the connected peers that know a MembersFrame
+  coordination::Admission admission_{*this, node().log, member_of(self()), settings_.initial,
+                                     settings_.admission};
+  ReportedMembers reported_members_;
+  std::map<RequestId, Request> additions_;  // the valid calls of add_member() that are pending
+  bool address_confirmed_ = false;
+  // At an unconfirmed address, a replica stays silent until its cluster connects to it or the
+  // operator confirms the move. Its directory may be a copy, whose original is still running.
+  bool is_expected_ = true;
   PeerAddresses addresses_;
   std::uint64_t dial_removed_until_ = 0;  // a tick
   ReplicaId leader_ = 0;                  // the sender that the node last took for the leader

@@ -7,7 +7,9 @@
 #include "raft/net/incarnations_file.h"
 #include "raft/net/log_inventory.h"
 #include "raft/net/marker_file.h"
+#include "raft/net/replica_admission.h"
 #include "raft/net/replica_files.h"
+#include "raft/net/replica_membership.h"
 #include "raft/net/small_file.h"
 
 namespace raft::net {
@@ -56,6 +58,23 @@ std::expected<void, std::string> create_files(const std::string& path, storage::
   return replace_small_file(replica_file, encode_identity(identity), root);
 }
 
+std::expected<std::unique_ptr<RecordFiles>, std::string> open_records(const ReplicaOptions& options,
+                                                                      const Configuration& initial,
+                                                                      storage::FileDisk root) {
+  const RecordOwner owner{.cluster = owner_of(options).cluster,
+                          .self = member_of(options.id),
+                          .origin = initial_checksum(initial)};
+  auto files = RecordFiles::open(owner, std::move(root));
+  if (!files || !options.join) return files;
+  // A recovery stores an origin of its own.
+  const Incarnations& known = (*files)->records().numbers;
+  const bool recovered = owner.origin != 0 && known.find(Incarnations::origin) != owner.origin;
+  if (!recovered || known.knows_peers(owner.self)) return files;
+  return std::unexpected(
+      "recover_cluster() made this directory a cluster of its own, so it cannot join another. To "
+      "join, use an empty directory. To run the recovered cluster, set join to false");
+}
+
 }  // namespace
 
 storage::LogSettings to_log_settings(const ReplicaOptions& options) {
@@ -65,9 +84,10 @@ storage::LogSettings to_log_settings(const ReplicaOptions& options) {
           .salt = std::uint64_t{device()} << 32 | device()};
 }
 
-std::expected<ReplicaDirectory, std::string> ReplicaDirectory::open(const std::string& path,
-                                                                    const storage::LogOwner& owner,
+std::expected<ReplicaDirectory, std::string> ReplicaDirectory::open(const ReplicaOptions& options,
                                                                     const Configuration& initial) {
+  const std::string& path = options.directory;
+  const storage::LogOwner owner = owner_of(options);
   auto root = storage::FileDisk::open(path);
   if (!root) return std::unexpected(root.error().text);
   const auto found_log = open_subdirectory(path, *root, replica_log_folder);
@@ -81,7 +101,9 @@ std::expected<ReplicaDirectory, std::string> ReplicaDirectory::open(const std::s
   if (!ready) return std::unexpected(ready.error());
   auto log = storage::FileDisk::open(path + "/" + replica_log_folder);
   if (!log) return std::unexpected(log.error().text);
-  return ReplicaDirectory{*std::move(root), *std::move(log), identity.initial};
+  auto records = open_records(options, identity.initial, *std::move(root));
+  if (!records) return std::unexpected(path + ": " + records.error());
+  return ReplicaDirectory{*std::move(records), *std::move(log), identity.initial};
 }
 
 // The check keeps the record from going back if files were replaced while the replica ran.

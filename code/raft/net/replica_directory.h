@@ -3,9 +3,11 @@
 /// A replica's directory on real files. net/replica_files.h describes its contents.
 
 #include <expected>
+#include <memory>
 #include <string>
 
 #include "raft/membership/configuration.h"
+#include "raft/net/record_files.h"
 #include "raft/net/replica_types.h"
 #include "raft/storage/file_disk.h"
 #include "raft/storage/segment.h"
@@ -17,14 +19,13 @@ namespace raft::net {
 storage::LogSettings to_log_settings(const ReplicaOptions& options);
 
 struct ReplicaDirectory {
-  storage::FileDisk root;  ///< holds the lock
+  std::unique_ptr<RecordFiles> records;  ///< holds the lock
   storage::FileDisk log;
   Configuration initial;  ///< from the first start; empty if the replica joined
 
   /// Opens and locks the directory. On the first start, creates it and stores `initial`. Fails if
   /// it belongs to another replica or cluster, or if its log is missing or an older copy.
-  static std::expected<ReplicaDirectory, std::string> open(const std::string& path,
-                                                           const storage::LogOwner& owner,
+  static std::expected<ReplicaDirectory, std::string> open(const ReplicaOptions& options,
                                                            const Configuration& initial);
 };
 

@@ -6,6 +6,7 @@
 #include "raft/core/checksum.h"
 #include "raft/net/incarnations_file.h"
 #include "raft/net/log_inventory.h"
+#include "raft/net/record_files.h"
 #include "raft/storage/encoding.h"
 #include "raft/storage/whole_file.h"
 
@@ -42,7 +43,8 @@ std::expected<void, std::string> check_unused(const DirectoryView& directory) {
   const auto log = inspect_log(directory.path, directory.log, replica_log_folder);
   if (!log) return std::unexpected(log.error());
   const bool has_started = std::ranges::count(*names, inventory_file) != 0 ||
-                           std::ranges::count(*names, incarnations_file) != 0;
+                           std::ranges::count(*names, incarnations_file) != 0 ||
+                           std::ranges::count(*names, starts_file) != 0;
   if (!has_started && !log->was_written() && !log->has_snapshot) return {};
   return std::unexpected(directory.path +
                          ": the directory has been used, but has no file 'replica'; restore that "

@@ -1,8 +1,8 @@
 #pragma once
 /// @file
 /// Decides whether a replica's directory may be used. It works on any disk, real or simulated. The
-/// directory has the files `replica`, `inventory` (net/log_inventory.h) and `incarnations`
-/// (net/incarnations_file.h), and the subdirectory `log`.
+/// directory has the files `replica`, `inventory` (net/log_inventory.h), `incarnations` and
+/// `starts` (net/record_files.h), and the subdirectory `log`.
 ///
 ///     replica := checksum:u32 version:u8 cluster:u64 id:u64 initial_configuration:byte*
 ///

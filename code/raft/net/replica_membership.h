@@ -6,6 +6,7 @@
 #include <expected>
 #include <string>
 
+#include "raft/coordination/incarnations.h"
 #include "raft/membership/configuration.h"
 #include "raft/net/replica_message.h"
 #include "raft/net/replica_types.h"
@@ -17,6 +18,11 @@ namespace raft::net {
 /// start before it has contacted the cluster.
 constexpr ServerId slot_of(ReplicaId id) {
   return {static_cast<std::uint8_t>((id - 1) % ServerId::highest + 1)};
+}
+
+/// The replica as the owner of a directory.
+constexpr coordination::Incarnations::Member member_of(ReplicaId id) {
+  return {.slot = slot_of(id), .id = id};
 }
 
 /// The configuration in which all these replicas vote, or what is wrong with an ID or an address.

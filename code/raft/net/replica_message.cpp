@@ -1,5 +1,7 @@
 #include "raft/net/replica_message.h"
 
+#include "raft/core/roster.h"
+#include "raft/net/replica_membership.h"
 #include "raft/storage/encoding.h"
 
 namespace raft::net {
@@ -8,14 +10,25 @@ namespace {
 constexpr std::uint8_t raft_tag = 0;
 constexpr std::uint8_t forward_tag = 1;
 constexpr std::uint8_t response_tag = 2;
+constexpr std::uint8_t members_tag = 3;
 
 std::optional<BacklogNotice> decode_notice(const ResponseFrame& frame) {
   using enum ResponseFrame::Outcome;
   if (frame.outcome != retry && frame.outcome != applied) return std::nullopt;
-  if (frame.outcome == retry && frame.bytes.empty()) return BacklogNotice{};  // from release 0.8
   if (frame.bytes.size() != sizeof(std::uint64_t)) return std::nullopt;
   return BacklogNotice{.applied = {storage::Decoder(frame.bytes).u64()},
                        .far_behind = frame.outcome == retry};
+}
+
+std::optional<MembersFrame> decode_members(std::string_view bytes) {
+  const auto roster = decode_roster(bytes);
+  if (!roster) return std::nullopt;
+  MembersFrame frame;
+  for (const auto& [slot, member, address] : roster->places()) {
+    if (member.value == 0 || slot != slot_of(member.value)) return std::nullopt;
+    frame.members.emplace(member.value, address);
+  }
+  return frame;
 }
 
 }  // namespace
@@ -56,6 +69,12 @@ std::string encode(const BacklogNotice& notice) {
   return encode(ResponseFrame{0, notice.far_behind ? retry : applied, index});
 }
 
+std::string encode(const MembersFrame& frame) {
+  Roster roster;
+  for (const auto& [id, address] : frame.members) roster.give({slot_of(id), {id}, address});
+  return static_cast<char>(members_tag) + raft::encode(roster);
+}
+
 std::optional<ReplicaFrame> decode_replica_frame(std::string_view bytes) {
   storage::Decoder in(bytes);
   const std::uint8_t tag = in.u8();
@@ -70,6 +89,7 @@ std::optional<ReplicaFrame> decode_replica_frame(std::string_view bytes) {
     if (frame.id != 0) return frame;
     return decode_notice(frame);
   }
+  if (tag == members_tag) return decode_members(in.rest());
   return std::nullopt;
 }
 

@@ -5,11 +5,12 @@
 ///     frame := 0:u8 datagram                                    (wire/datagram.h)
 ///            | 1:u8 request:u64 kind:u8 member:u64 bytes:byte*  (a forwarded request)
 ///            | 2:u8 request:u64 outcome:u8 bytes:byte*          (the leader's response)
+///            | 3:u8 roster                                      (core/roster.h; from version 3)
 ///
 /// `request` is an AttemptTag, which the leader copies into its response.
 ///
 /// A response to request 0 is a follower's BacklogNotice. Its outcome is `retry` while the follower
-/// is far behind, and its bytes are `applied` as a u64. Release 0.8 sends no bytes.
+/// is far behind, and its bytes are `applied` as a u64.
 
 #include <cstdint>
 #include <optional>
@@ -24,8 +25,8 @@ namespace raft::net {
 
 using RequestId = std::uint64_t;
 
-/// From this version of the handshake on, a leader accepts forwarded reads.
-inline constexpr std::uint32_t forwarded_reads_version = 2;
+/// From this version of the handshake on, a replica accepts a MembersFrame.
+inline constexpr std::uint32_t members_frame_version = 3;
 
 struct Request {
   enum class Kind : std::uint8_t { propose, add_member, remove_member, read };
@@ -54,7 +55,7 @@ struct RaftFrame {
 };
 
 /// A follower normally needs only the leader's commit index for a read. It forwards one while its
-/// state machine is far behind, if their connection has forwarded_reads_version.
+/// state machine is far behind.
 struct ForwardFrame {
   RequestId id = 0;
   Request request = {};
@@ -74,12 +75,19 @@ struct BacklogNotice {
   bool far_behind = true;
 };
 
-using ReplicaFrame = std::variant<RaftFrame, ForwardFrame, ResponseFrame, BacklogNotice>;
+/// The members that the sender knows, so that the receiver can accept their certificates.
+struct MembersFrame {
+  Members members = {};
+};
+
+using ReplicaFrame =
+    std::variant<RaftFrame, ForwardFrame, ResponseFrame, BacklogNotice, MembersFrame>;
 
 std::string encode(const RaftFrame& frame);
 std::string encode(const ForwardFrame& frame);
 std::string encode(const ResponseFrame& frame);
 std::string encode(const BacklogNotice& notice);
+std::string encode(const MembersFrame& frame);
 /// Accepts any bytes, and returns nothing if they are malformed. The result refers to `bytes`.
 std::optional<ReplicaFrame> decode_replica_frame(std::string_view bytes);
 

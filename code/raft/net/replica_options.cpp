@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <filesystem>
+#include <system_error>
 
 #include "raft/net/replica_directory.h"
 #include "raft/net/replica_membership.h"
@@ -10,6 +12,13 @@ namespace raft::net {
 namespace {
 
 constexpr std::uint32_t ticks_per_heartbeat = 10;
+
+// A relative path would hide the usual cause of a wrong directory: another working directory.
+std::string absolute_path(const std::string& path) {
+  std::error_code error;
+  const std::string absolute = std::filesystem::absolute(path, error);
+  return error ? path : absolute;
+}
 
 }  // namespace
 
@@ -47,7 +56,10 @@ std::expected<ReplicaCore::Settings, std::string> to_settings(const ReplicaOptio
       .entries_per_snapshot = options.entries_per_snapshot,
       .pacing = {.clock = [] { return std::chrono::steady_clock::now().time_since_epoch(); },
                  .time_slice = std::min<std::chrono::nanoseconds>(tick_interval(options), 5ms),
-                 .max_queue_time = std::chrono::nanoseconds(options.request_timeout) / 20}};
+                 .max_queue_time = std::chrono::nanoseconds(options.request_timeout) / 20},
+      .address = options.members.at(options.id),
+      .listed = options.members,
+      .directory = absolute_path(options.directory)};
 }
 
 const std::string& listen_address_of(const ReplicaOptions& options) {

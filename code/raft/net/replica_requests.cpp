@@ -39,8 +39,17 @@ RequestId ReplicaCore::Impl::accept(Request request,
       is_change(request) ? settings_.membership_timeout : settings_.request_timeout;
   // Only the leader knows why a change takes so long, so its error must arrive in time.
   if (is_change(request) && origin) timeout -= timeout / 10;
-  return pending_.add(
-      {.request = std::move(request), .origin = origin, .deadline = now_ + timeout});
+  std::optional<Request> addition;
+  if (request.kind == Request::Kind::add_member && plan_change(configuration(), request)) {
+    addition = request;
+  }
+  const RequestId id =
+      pending_.add({.request = std::move(request), .origin = origin, .deadline = now_ + timeout});
+  if (!addition) return id;
+  // The cluster may need a moved replica's vote before it can commit the new address.
+  is_expected_ = is_expected_ || confirms_address(*addition);
+  additions_.emplace(id, *std::move(addition));
+  return id;
 }
 
 // It ignores an attempt for an earlier term or run, because it may have accepted a copy then.
@@ -92,8 +101,7 @@ bool ReplicaCore::Impl::has_room_for_bytes() const {
 
 // A read here would wait until the state machine has caught up.
 bool ReplicaCore::Impl::should_forward_read(const PendingRequests::Entry& entry) const {
-  return pacer().far_behind() && !leads() && !entry.origin && !entry.local && can_reach_leader() &&
-         accepts_reads_.contains(leader());
+  return pacer().far_behind() && !leads() && !entry.origin && !entry.local && can_reach_leader();
 }
 
 void ReplicaCore::Impl::start_attempts() {
@@ -122,6 +130,9 @@ void ReplicaCore::Impl::attempt(RequestId id) {
   }
   if (!leads() && is_removed(self())) {
     return pending_.finish(id, permanent_rejection("this replica was removed from the cluster"));
+  }
+  if (const auto reason = entry.origin ? std::nullopt : reason_not_to_serve(request)) {
+    return pending_.retry(id, *reason);
   }
   if (!knows_leader()) return pending_.retry(id, "no leader");
   const bool is_local_read = request.kind == Request::Kind::read && !should_forward_read(entry);

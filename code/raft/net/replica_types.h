@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "raft/net/tls.h"
 
@@ -33,11 +34,12 @@ void log_to_stderr(std::string_view message);
 struct ReplicaOptions {
   /// This replica's ID, which must be in `members`.
   ReplicaId id = 0;
-  /// The initial members, including this replica. All of them must use the same list. After the
-  /// first start, only this replica's own address is read from here.
+  /// The initial members, including this replica. All of them must use the same list, and the
+  /// cluster forms once all have started. After that, only this replica's own address must be
+  /// right. If that changes, the replica rejects requests until add_member() confirms the move.
   Members members = {};
   /// Created if missing. Holds the log and the snapshots. A replica stops if its peers have met it
-  /// with another directory.
+  /// with another directory, or with a later state of this one.
   std::string directory = {};
   /// Wait for add_member() instead of forming a new cluster. Matters only on the first start.
   bool join = false;
@@ -99,6 +101,8 @@ struct ReplicaStatus {
   Members members = {};                  ///< The voters in its latest configuration.
   /// Why the replica has stopped, such as a disk error. It then rejects every request.
   std::optional<std::string> stopped = {};
+  /// Until a new cluster has formed: the initial members that have not met all others yet.
+  std::vector<ReplicaId> waiting_for = {};
 };
 
 }  // namespace raft::net

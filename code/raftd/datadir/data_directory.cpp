@@ -46,7 +46,8 @@ std::expected<Usage, std::string> usage_of(const std::string& path, const storag
   if (!names) return std::unexpected(names.error().text);
   Usage usage = Usage::unused;
   for (const std::string& name : *names) {
-    if (name == "identity" || name == incarnations_file || name == inventory_file) {
+    if (name == "identity" || name == incarnations_file || name == inventory_file ||
+        name == net::starts_file) {
       return Usage::member;
     }
     if (!is_log_directory(name)) continue;
@@ -191,8 +192,8 @@ std::expected<void, std::string> update_inventory(const std::string& path,
                                   disk);
 }
 
-std::expected<net::IncarnationsFile, std::string> open_incarnations(const Identity& identity,
-                                                                    storage::FileDisk disk) {
+std::expected<std::unique_ptr<net::RecordFiles>, std::string> open_records(const Identity& identity,
+                                                                           storage::FileDisk disk) {
   const auto names = disk.list();
   if (!names) return std::unexpected(names.error().text);
   // --force-new-cluster may have been interrupted just after it replaced the identity.
@@ -203,8 +204,9 @@ std::expected<net::IncarnationsFile, std::string> open_incarnations(const Identi
     if (!forgotten) return std::unexpected(forgotten.error());
   }
   const bool new_log = std::ranges::count(*names, identity.log_folder()) == 0;
-  return net::IncarnationsFile::open({.self = identity.incarnation_key(), .new_log = new_log},
-                                     std::move(disk));
+  return net::RecordFiles::open(
+      {.cluster = identity.book.cluster(), .self = identity.incarnation_key(), .new_log = new_log},
+      std::move(disk));
 }
 
 // The last name catches a path that points at etcd's subdirectory `member`.

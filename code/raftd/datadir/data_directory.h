@@ -8,10 +8,11 @@
 /// and the remedy.
 
 #include <expected>
+#include <memory>
 #include <optional>
 #include <string>
 
-#include "raft/net/incarnations_file.h"
+#include "raft/net/record_files.h"
 #include "raft/storage/file_disk.h"
 #include "raftd/datadir/identity.h"
 
@@ -31,8 +32,8 @@ std::expected<std::optional<Identity>, std::string> check_data_directory(
 std::expected<void, std::string> update_inventory(const std::string& path, storage::FileDisk& disk);
 
 /// Takes over the directory's lock. Call it before update_inventory() creates the log.
-std::expected<net::IncarnationsFile, std::string> open_incarnations(const Identity& identity,
-                                                                    storage::FileDisk disk);
+std::expected<std::unique_ptr<net::RecordFiles>, std::string> open_records(const Identity& identity,
+                                                                           storage::FileDisk disk);
 
 /// Whether the directory has etcd's files.
 std::expected<bool, std::string> is_etcd_directory(const std::string& path);

@@ -42,10 +42,13 @@ member::Settings member_settings(const MemberSettings& options, const Identity& 
 }  // namespace
 
 std::expected<std::unique_ptr<member::Member>, std::string> recover_member(
-    const MemberSettings& settings, const Identity& identity) {
+    const MemberSettings& settings, const Identity& identity,
+    const coordination::Admission::Settings& admission) {
   const std::string log = settings.directory + "/" + identity.log_folder();
   const auto recover = [&](const storage::DiskReader& disk) {
-    auto recovered = member::Member::start(member_settings(settings, identity), disk);
+    member::Settings all = member_settings(settings, identity);
+    all.admission = admission;
+    auto recovered = member::Member::start(all, disk);
     if (!recovered) recovered = std::unexpected(log + ": " + recovered.error());
     return recovered;
   };
@@ -63,8 +66,14 @@ std::expected<std::string, std::string> dry_run_start(const std::string& directo
   const auto identity = check_data_directory(directory, disk);
   if (!identity) return std::unexpected(identity.error());
   if (!*identity) return "no member has started here";
-  const auto recovered = recover_member({.directory = directory}, **identity);
+  const auto records = net::read_records(
+      {.cluster = (*identity)->book.cluster(), .self = (*identity)->incarnation_key()}, disk);
+  if (!records) return std::unexpected(directory + ": " + records.error());
+  const auto recovered = recover_member({.directory = directory}, **identity, {.stored = *records});
   if (!recovered) return std::unexpected(recovered.error());
+  if (const auto failure = (*recovered)->failure(); failure && failure->wrong_directory) {
+    return std::unexpected(directory + ": " + failure->reason);
+  }
   const member::Status status = (*recovered)->status();
   std::string summary =
       fmt::format("member {}: term {}; the log ends at index {}", (*identity)->mine().name,

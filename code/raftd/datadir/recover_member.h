@@ -15,7 +15,8 @@ namespace raft::service {
 
 /// @return the member, or what is wrong with its log and the remedy
 std::expected<std::unique_ptr<member::Member>, std::string> recover_member(
-    const MemberSettings& settings, const Identity& identity);
+    const MemberSettings& settings, const Identity& identity,
+    const coordination::Admission::Settings& admission);
 
 /// Runs all the checks of a start.
 /// @param disk  the open directory

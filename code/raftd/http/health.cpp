@@ -6,6 +6,7 @@
 #include <array>
 #include <cstddef>
 #include <functional>
+#include <nlohmann/json.hpp>
 #include <set>
 #include <string>
 #include <utility>
@@ -54,6 +55,7 @@ void check_serializable_read(member::Member& member, const CheckCallback& callba
 }
 
 void check_linearizable_read(member::Member& member, const CheckCallback& callback) {
+  if (const auto missing = member.describe_missing_founders()) return callback(*missing);
   check_read(member, true, callback);
 }
 
@@ -126,7 +128,8 @@ void check_health(member::Member& member, const HealthQuery& query,
   const auto respond = [answer](const std::string& reason) {
     if (!reason.empty()) log_line(Gravity::debug, "health check failed: " + reason);
     answer->give(reason.empty() ? 200 : 503, "application/json",
-                 fmt::format(R"({{"health":"{}","reason":"{}"}})", reason.empty(), reason));
+                 fmt::format(R"({{"health":"{}","reason":{}}})", reason.empty(),
+                             nlohmann::json(reason).dump()));
   };
   for (const auto& [type, name] : {std::pair(store::AlarmType::corrupt, "CORRUPT"),
                                    std::pair(store::AlarmType::no_space, "NOSPACE")}) {
@@ -134,7 +137,10 @@ void check_health(member::Member& member, const HealthQuery& query,
       return respond(std::string("ALARM ") + name);
     }
   }
-  if (!query.serializable && member.status().leader == 0) return respond("RAFT NO LEADER");
+  if (!query.serializable && member.status().leader == 0) {
+    const auto missing = member.describe_missing_founders();
+    return respond(missing ? "RAFT NO LEADER: " + *missing : "RAFT NO LEADER");
+  }
   check_read(member, !query.serializable, [respond](std::string_view failure) {
     respond(failure.empty() ? "" : "RANGE ERROR:" + std::string(failure));
   });

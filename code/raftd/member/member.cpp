@@ -13,6 +13,7 @@
 #include "raftd/member/corruption_checker.h"
 #include "raftd/member/leader_check.h"
 #include "raftd/member/member_server.h"
+#include "raftd/member/peer_admission.h"
 #include "raftd/member/reconfigurer.h"
 #include "raftd/member/request_path.h"
 
@@ -34,6 +35,7 @@ struct Member::Components {
   ReadBarrier barrier{core};
   ProposalBatch batch{core};
   MemberServer server{core, cluster};
+  PeerAdmission admission{core, cluster, server};
   Forwarder forwarder{core, cluster, server, pending, batch};
   Lessor lessor{core, barrier};
   TokenKeeper tokens{core, cluster};
@@ -52,7 +54,7 @@ struct Member::Components {
   LeaderCheck leader_check{core, cluster};
   RequestPath requests{core,
                        {pending, barrier, forwarder, lessor, tokens, quota, watches, member_changes,
-                        transfer, leader_check}};
+                        transfer, leader_check, admission}};
 };
 
 std::expected<std::unique_ptr<Member>, std::string> Member::start(const Settings& settings,
@@ -133,7 +135,9 @@ std::size_t Member::watch_stream_bytes(store::StreamId stream) const {
   return parts_->watches.bytes(stream);
 }
 
-void Member::receive(const Message& message) { parts_->core.raft.step(message); }
+void Member::receive(const Message& message) {
+  if (parts_->admission.may_receive(message)) parts_->core.raft.step(message);
+}
 
 void Member::receive(std::uint64_t from, PeerMessage message) {
   if (!parts_->core.raft.disk_error()) parts_->receive(from, message);
@@ -174,7 +178,16 @@ void Member::Components::receive_as_leader(std::uint64_t from, LeaderRequest& re
   }
 }
 
-void Member::introduce(const AddressBook::Entry& peer) { parts_->cluster.introduce(peer); }
+std::expected<void, std::string> Member::admit(const AddressBook::Entry& peer,
+                                               const coordination::Announcement& announcement) {
+  return parts_->admission.admit(peer, announcement);
+}
+coordination::Announcement Member::announcement_for(std::uint64_t peer) const {
+  return parts_->admission.announcement_for(peer);
+}
+void Member::rejected_by(std::uint64_t peer, std::string_view reason) {
+  parts_->admission.rejected_by(peer, reason);
+}
 
 void Member::disk_completed(const storage::DiskCompletion& completion) {
   parts_->core.raft.disk_completed(completion);
@@ -185,11 +198,13 @@ void Member::tick() {
   ++parts.core.ticks;
   parts.ticked = true;
   parts.heartbeat_due = parts.heartbeat_due || parts.core.at_heartbeat();
-  parts.core.raft.tick();
+  parts.admission.tick();
+  const bool is_founded = !parts.admission.awaits_founders();
+  if (is_founded) parts.core.raft.tick();
   parts.pending.expire();
   parts.requests.tick();
   parts.barrier.tick();
-  parts.cluster.tick();
+  if (is_founded) parts.cluster.tick();
   parts.probe.tick();
   parts.watches.tick(parts.leader_check.ends_streams(parts.requests.is_replaying()));
   parts.corruption.tick();
@@ -199,6 +214,8 @@ Outputs& Member::proceed(Time now) {
   Components& parts = *parts_;
   Core& core = parts.core;
   core.now = now;
+  // A graceful shutdown would still acknowledge writes into the wrong directory.
+  if (parts.admission.describe_refusal()) stop_serving();
   if (parts.ticked) parts.pending.expire_by_clock();
   for (PeerMessage& message : std::exchange(core.loopback, {})) parts.receive(core.id, message);
 
@@ -231,6 +248,7 @@ Outputs& Member::proceed(Time now) {
   }
   const bool new_term = new_leader || applied_term != core.raft.applied_term();
   if (std::exchange(parts.ticked, false) || new_term) parts.forwarder.retry();
+  parts.admission.end_turn();
   return core.out;
 }
 
@@ -294,6 +312,9 @@ Statistics Member::statistics() const {
 }
 
 std::optional<Failure> Member::failure() const {
+  if (auto reason = parts_->admission.describe_refusal()) {
+    return Failure{.reason = *std::move(reason), .permanent = true, .wrong_directory = true};
+  }
   if (parts_->cluster.removed()) {
     return Failure{.reason =
                        "this member was removed from the cluster. To rejoin, add it as a new "
@@ -302,6 +323,10 @@ std::optional<Failure> Member::failure() const {
   }
   const auto& error = parts_->core.raft.disk_error();
   return error ? std::optional(Failure{.reason = error->text}) : std::nullopt;
+}
+
+std::optional<std::string> Member::describe_missing_founders() const {
+  return parts_->admission.describe_missing_founders();
 }
 
 Header Member::header() const { return parts_->core.header(); }

@@ -17,6 +17,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "analysis/invariants/view.h"
@@ -56,7 +57,8 @@ struct Statistics {
 /// Why a member cannot continue.
 struct Failure {
   std::string reason = {};
-  bool permanent = false;  ///< a restart will not help
+  bool permanent = false;        ///< a restart will not help
+  bool wrong_directory = false;  ///< a peer has met this member with another one, or a later one
 };
 
 /// Not thread-safe.
@@ -88,12 +90,17 @@ class Member {
   /// The approximate memory of the stream's watches, in bytes.
   std::size_t watch_stream_bytes(store::StreamId stream) const;
 
-  /// The driver must have set the message's `from_member` and `to_member`.
+  /// The driver must have admitted the sender, and set `from_member` and `to_member`.
   void receive(const Message& message);
   /// @param from  the ID of the sender, whom the driver has authenticated
   void receive(std::uint64_t from, PeerMessage message);
-  /// A peer has connected, and described itself. This member may not have its entry in the log yet.
-  void introduce(const AddressBook::Entry& peer);
+  /// A peer has connected and described itself, or has sent another announcement. This member may
+  /// not have its entry in the log yet. Returns the reason to send to a peer that is rejected.
+  std::expected<void, std::string> admit(const AddressBook::Entry& peer,
+                                         const coordination::Announcement& announcement);
+  coordination::Announcement announcement_for(std::uint64_t peer) const;
+  /// That peer's admit() has returned `reason`.
+  void rejected_by(std::uint64_t peer, std::string_view reason);
   void disk_completed(const storage::DiskCompletion& completion);
   /// Call it every Settings::tick. Do not make up for ticks that were missed.
   void tick();
@@ -119,8 +126,10 @@ class Member {
   Status status() const;
   Statistics statistics() const;
   Header header() const;
-  /// Set once the disk has failed or the member has been removed.
+  /// Set once the disk has failed, the member has been removed, or its directory is refused.
   std::optional<Failure> failure() const;
+  /// For whom the member waits, if its cluster has not formed.
+  std::optional<std::string> describe_missing_founders() const;
   /// The known members. It can include removed ones, which may not know of their removal yet.
   const AddressBook& book() const;
   /// The URLs at which to try a member of the book, in order. They can include more than its entry

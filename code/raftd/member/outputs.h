@@ -43,6 +43,8 @@ struct Outputs {
   std::vector<Job> jobs = {};
   std::vector<LogEvent> log = {};
   bool peers_changed = false;  ///< Member::book() or urls_of() has; the driver resets this
+  /// Each peer needs Member::announcement_for() before the messages. The driver resets this.
+  bool announce = false;
 };
 
 }  // namespace raft::member

@@ -5,6 +5,7 @@ namespace raft::member {
 PendingRequest& PendingRequests::add(Request request, RequestContext context, Callback callback) {
   PendingRequest& added = requests_.try_emplace(requests_.end(), ++last_id_)->second;
   added.id = last_id_;
+  added.arrived_at = core_.ticks;
   added.deadline = core_.deadline_after(context.timeout);
   added.request = std::move(request);
   added.context = std::move(context);
@@ -24,8 +25,8 @@ void PendingRequests::set_command(PendingRequest& request, Command command) {
   request.command = std::move(command);
 }
 
-void PendingRequests::complete(PendingRequest& request,
-                               std::expected<Result, store::Error> result) {
+void PendingRequests::complete(PendingRequest& request, std::expected<Result, store::Error> result,
+                               std::string message) {
   if (Tracer* const tracer = core_.raft.tracer()) {
     tracer->request_finished(request.id, result.has_value());
   }
@@ -40,7 +41,8 @@ void PendingRequests::complete(PendingRequest& request,
                                     result.error() == store::Error::too_many_requests);
     if (failed) ++failed_proposals_;
   }
-  responses_.emplace_back(std::move(request.callback), Response{header, std::move(result)});
+  responses_.emplace_back(std::move(request.callback),
+                          Response{header, std::move(result), std::move(message)});
   command_bytes_ -= request.command.bytes().size();
   const RequestId id = request.id;
   requests_.erase(id);

@@ -27,7 +27,8 @@ struct PendingRequest {
   Request request = {};
   RequestContext context = {};
   Callback callback = {};
-  std::uint64_t deadline = 0;  ///< in ticks
+  std::uint64_t arrived_at = 0;  ///< in ticks
+  std::uint64_t deadline = 0;    ///< in ticks
 
   security::Caller caller = {};
   bool caught_up = false;  ///< the member has applied all that was committed before the request
@@ -53,9 +54,10 @@ class PendingRequests {
   PendingRequest* find(RequestId id);
   void set_command(PendingRequest& request, Command command);
   /// Removes the request, and queues its response for deliver().
-  void complete(PendingRequest& request, std::expected<Result, store::Error> result);
-  void fail(PendingRequest& request, store::Error error) {
-    complete(request, std::unexpected(error));
+  void complete(PendingRequest& request, std::expected<Result, store::Error> result,
+                std::string message = {});
+  void fail(PendingRequest& request, store::Error error, std::string message = {}) {
+    complete(request, std::unexpected(error), std::move(message));
   }
 
   /// Calls `visit` with each request, oldest first. It may complete that request, and no other.

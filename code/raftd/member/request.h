@@ -158,6 +158,7 @@ struct Header {
 struct Response {
   Header header = {};
   std::expected<Result, store::Error> result = {};
+  std::string message = {};  ///< if not empty, it replaces the error's usual text
 };
 
 /// Called exactly once, from Member::deliver(). It may call the member, and must not block.

@@ -81,7 +81,8 @@ std::expected<Result, Error> outcome_of(std::expected<Value, Error> value) {
 RequestPath::RequestPath(Core& core, const Handlers& handlers)
     : core_(core),
       to_(handlers),
-      starts_behind_(!core.settings.founder || core.raft.log().last_index() != LogIndex{}),
+      starts_behind_(!core.settings.founder || core.raft.log().last_index() != LogIndex{} ||
+                     handlers.admission.awaits_founders()),
       starts_with_stale_users_(starts_with_stale_users(core)) {
   // Catch up even if no client asks, so that backups and serializable reads survive quorum loss.
   if (starts_behind_) to_.barrier.wait(std::numeric_limits<std::uint64_t>::max(), [] {});
@@ -128,6 +129,7 @@ void RequestPath::advance(PendingRequest& request) {
 }
 
 // A restart takes the state back to the last snapshot, and a new member starts with no users.
+// A founder's directory may only seem to be new.
 // Serving such a state would let revisions, permissions and the store's size go backwards.
 bool RequestPath::is_replaying() const { return starts_behind_ && !to_.barrier.passed_once(); }
 
@@ -143,12 +145,23 @@ std::optional<Error> RequestPath::check_leader(const PendingRequest& request) co
 // Checks again the requests that were allowed to wait for a leader. Only one that was never sent is
 // certain to have no effect.
 void RequestPath::tick() {
+  if (const auto missing = to_.admission.describe_missing_founders()) fail_unfounded(*missing);
   const bool search_ended = is_replaying() && core_.ticks == to_.leader_check.search_ticks();
   if (!search_ended && !to_.leader_check.ends_streams(is_replaying())) return;
   to_.pending.for_each([&](PendingRequest& request) {
     const bool waited = search_ended || std::holds_alternative<KeepAliveRequest>(request.request);
     if (!waited || request.attempt.number != 0) return;
     if (const auto error = check_leader(request)) to_.pending.fail(request, *error);
+  });
+}
+
+// Founders that start together meet in less time than this. A client that waited until its own
+// deadline would not learn the cause.
+void RequestPath::fail_unfounded(const std::string& message) {
+  to_.pending.for_each([&](PendingRequest& request) {
+    const std::uint64_t waited = core_.ticks - request.arrived_at;
+    if (waited < core_.settings.raft.timing.election_timeout_max) return;
+    to_.pending.fail(request, Error::unfounded, message);
   });
 }
 

@@ -17,6 +17,7 @@
 #include "raftd/member/leader_transfer.h"
 #include "raftd/member/lessor.h"
 #include "raftd/member/member_changes.h"
+#include "raftd/member/peer_admission.h"
 #include "raftd/member/pending_requests.h"
 #include "raftd/member/quota.h"
 #include "raftd/member/read_barrier.h"
@@ -40,6 +41,7 @@ class RequestPath {
     MemberChanges& member_changes;
     LeaderTransfer& transfer;
     const LeaderCheck& leader_check;
+    const PeerAdmission& admission;
   };
 
   RequestPath(Core& core, const Handlers& handlers);
@@ -60,6 +62,7 @@ class RequestPath {
 
   void advance(PendingRequest& request);
   std::optional<store::Error> check_leader(const PendingRequest& request) const;
+  void fail_unfounded(const std::string& message);
   bool must_catch_up(const PendingRequest& pending) const;
   void catch_up(PendingRequest& request);
   void fail(PendingRequest& request, store::Error error);

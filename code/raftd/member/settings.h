@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/coordination/admission.h"
 #include "raft/node/setup.h"
 #include "raft/storage/write_ahead_log.h"
 #include "raftd/member/address_book.h"
@@ -36,6 +37,7 @@ struct Settings {
   bool founder = true;  ///< false if it was added to a running cluster
   std::vector<std::string> client_urls = {};
   std::string http_url = {};
+  coordination::Admission::Settings admission = {};
 
   /// Must differ between runs and between members: request IDs and lease IDs come from it.
   std::uint64_t seed = 1;

@@ -8,7 +8,6 @@
 #include <set>
 #include <variant>
 
-#include "analysis/text/readable.h"
 #include "raft/wire/datagram.h"
 #include "raftd/member/member_change.h"
 #include "raftd/metrics/peer_metrics.h"
@@ -21,9 +20,6 @@ namespace {
 constexpr const char* wrong_port_hint =
     "this is raftd's peer port. Connect clients to the client port (--listen-client-urls, 2379 by "
     "default)";
-
-constexpr const char* started_with_another_directory =
-    "it was started with another data directory than before, and is stopping";
 
 // The number in a ping for the metrics is this mark plus the time at which it was sent. The
 // member's own pings have smaller numbers (coordination/peer_probe.h).
@@ -51,20 +47,19 @@ int max_peer_descriptor() {
 }  // namespace
 
 std::expected<std::unique_ptr<PeerNetwork>, std::string> PeerNetwork::start(
-    const Settings& settings, net::EventLoop& loop, member::Member& self,
-    net::IncarnationsFile& incarnations, Recorder& recorder) {
+    const Settings& settings, net::EventLoop& loop, member::Member& self, Recorder& recorder) {
   auto tls = make_peer_tls(settings.tls);
   if (!tls) return std::unexpected(tls.error());
   net::TransportOptions options{.cluster = self.status().cluster,
                                 .self = self.status().member,
-                                .versions = {.max = net::incarnations_version},
+                                .versions = {.max = coordination::starts_version},
                                 .tls = *std::move(tls),
                                 .max_frame_bytes = max_peer_frame_bytes(settings.max_request_bytes),
                                 .max_descriptor = max_peer_descriptor(),
                                 .grpc_refusal = wrong_port_hint,
                                 .accepts_plaintext = settings.tls.allows_plaintext};
   std::unique_ptr<PeerNetwork> network(
-      new PeerNetwork(loop, std::move(options), self, incarnations, recorder, settings));
+      new PeerNetwork(loop, std::move(options), self, recorder, settings));
   for (const std::string& address : settings.listen_addresses) {
     if (const auto port = network->transport_.listen(address); !port) {
       return std::unexpected(
@@ -73,16 +68,13 @@ std::expected<std::unique_ptr<PeerNetwork>, std::string> PeerNetwork::start(
                       address, port.error()));
     }
   }
-  network->transport_.set_incarnations(incarnations.known().encode());
   network->update_peers();
   return network;
 }
 
 PeerNetwork::PeerNetwork(net::EventLoop& loop, net::TransportOptions options, member::Member& self,
-                         net::IncarnationsFile& incarnations, Recorder& recorder,
-                         const Settings& settings)
+                         Recorder& recorder, const Settings& settings)
     : self_(self),
-      incarnations_(incarnations),
       recorder_(recorder),
       metrics_(settings.metrics),
       tls_(settings.tls),
@@ -101,6 +93,9 @@ net::PeerTransport::Handlers PeerNetwork::handlers() {
     joins_.cancel(connection.id);
     log_.inbound_failed(connection, failure);
   };
+  handlers.make_announcement = [this](std::uint64_t id, std::uint32_t version) {
+    return encode(self_.announcement_for(id), version);
+  };
   handlers.on_connected = [this](std::uint64_t id, std::uint32_t) {
     if (metrics_ != nullptr) metrics_->set_connected(id, true);
     if (const auto* const peer = self_.book().find(id)) log_.connected(*peer);
@@ -109,7 +104,7 @@ net::PeerTransport::Handlers PeerNetwork::handlers() {
     receive_reply(id, bytes);
   };
   handlers.on_outbound_failure = [this](std::uint64_t id, const net::Failure& failure) {
-    if (failure.reason == already_bootstrapped) note_replaced(id);
+    self_.rejected_by(id, failure.reason);
     if (metrics_ != nullptr) {
       metrics_->set_connected(id, false);
       metrics_->send_failed(id);
@@ -127,8 +122,7 @@ void PeerNetwork::update_peers() {
   net::PeerTransport::Peers peers;
   for (const AddressBook::Entry& entry : self_.book().members()) {
     if (entry.id == owner_.member) {
-      const Introduction introduction{entry, incarnations_.own_number()};
-      transport_.set_hello_payload(encode_greeting(introduction));
+      transport_.set_hello_payload(encode_greeting(Introduction{entry}));
     } else if (const auto urls = self_.urls_of(entry); !urls.empty()) {
       peers.emplace(entry.id, dial_addresses(urls, tls_));
       if (!tls_.used()) log_.dialing_without_certificate(entry);
@@ -165,7 +159,8 @@ std::expected<net::Access, std::string> PeerNetwork::admit(const net::Inbound& c
   if (hello.cluster != owner_.cluster) {
     return std::unexpected(
         "cluster ID mismatch. A member that was added to a running cluster must start with an "
-        "empty directory and --initial-cluster-state existing");
+        "empty directory and --initial-cluster-state existing. Any other needs its own directory, "
+        "or an empty one if --initial-cluster or its token was wrong at the first start");
   }
   if (hello.receiver != owner_.member) return std::unexpected("another member has this address");
   const auto access = peer_access(connection, self_);
@@ -176,54 +171,14 @@ std::expected<net::Access, std::string> PeerNetwork::admit(const net::Inbound& c
     self_.receive(hello.sender, member::MembershipQuery{peer->member.seat.value});
     return *access;
   }
-  const auto admitted = check_incarnations(connection, *peer);
-  if (!admitted) return std::unexpected(admitted.error());
-  self_.introduce(peer->member);
-  return *access;
-}
-
-std::expected<void, std::string> PeerNetwork::check_incarnations(const net::Inbound& connection,
-                                                                 const Introduction& peer) {
-  using net::Incarnations;
-  if (stop_reason_) return std::unexpected(started_with_another_directory);
-  const Incarnations::Member sender{peer.member.seat, peer.member.id};
-  // A member of release 0.8 sends only its own number.
-  auto theirs =
-      connection.incarnations ? Incarnations::decode(*connection.incarnations) : Incarnations{};
-  if (!theirs) return std::unexpected("malformed introduction");
-  if (peer.incarnation != 0) theirs->set(sender, peer.incarnation);
-  const auto admitted = incarnations_.admit(sender, *theirs);
-  if (admitted) {
-    transport_.set_incarnations(incarnations_.known().encode());
-    return {};
+  // Only a join request still uses version 1.
+  if (connection.version < coordination::numbers_version) {
+    return std::unexpected("it runs a release that is too new; upgrade this member to 0.9 first");
   }
-  const auto& [conflict, disk_error] = admitted.error();
-  if (!conflict) return std::unexpected(disk_error);
-  switch (conflict->kind) {
-    case Incarnations::Conflict::Kind::peer_replaced:
-      return std::unexpected(already_bootstrapped);
-    case Incarnations::Conflict::Kind::self_replaced:
-      note_replaced(sender.id);
-      return std::unexpected(started_with_another_directory);
-    case Incarnations::Conflict::Kind::two_histories:
-      break;
-  }
-  return std::unexpected(fmt::format(
-      "it has another history, in which {} ran with another data directory. Both keep their logs. "
-      "Choose one history, and replace the members that have the other",
-      name_of(conflict->member.id)));
-}
-
-void PeerNetwork::note_replaced(std::uint64_t witness) {
-  if (stop_reason_) return;
-  stop_reason_ = fmt::format("{}. If the directory is the right one, stop and replace {}",
-                             already_bootstrapped, name_of(witness));
-}
-
-std::string PeerNetwork::name_of(std::uint64_t id) const {
-  const auto* const entry = self_.book().find(id);
-  if (entry == nullptr || entry->name.empty()) return fmt::format("member {:x}", id);
-  return readable(entry->name);
+  const auto announcement =
+      coordination::decode_announcement(connection.announcement, connection.version);
+  if (!announcement) return std::unexpected("malformed introduction");
+  return self_.admit(peer->member, *announcement).transform([] { return net::Access::member; });
 }
 
 void PeerNetwork::receive(const net::Inbound& connection, std::string_view bytes) {
@@ -284,7 +239,7 @@ void PeerNetwork::close(const net::Inbound& connection, std::string reason) {
 
 void PeerNetwork::send(member::Outputs& outputs) {
   if (std::exchange(outputs.peers_changed, false)) update_peers();
-  if (stop_reason_) transport_.set_peers({});
+  if (std::exchange(outputs.announce, false)) transport_.update_announcements();
   for (Message& message : outputs.raft_messages) {
     const Stamp stamp = recorder_.sent(message);
     const std::uint64_t receiver = message.to_member.value;

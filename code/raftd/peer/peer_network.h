@@ -7,14 +7,12 @@
 #include <cstdint>
 #include <expected>
 #include <memory>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "raft/net/event_loop.h"
-#include "raft/net/incarnations_file.h"
 #include "raft/net/peer_transport.h"
 #include "raftd/member/member.h"
 #include "raftd/peer/join_handler.h"
@@ -39,29 +37,24 @@ class PeerNetwork {
   };
 
   /// Returns an error if a port is in use or the certificates cannot be loaded.
-  static std::expected<std::unique_ptr<PeerNetwork>, std::string> start(
-      const Settings& settings, net::EventLoop& loop, member::Member& self,
-      net::IncarnationsFile& incarnations, Recorder& recorder);
+  static std::expected<std::unique_ptr<PeerNetwork>, std::string> start(const Settings& settings,
+                                                                        net::EventLoop& loop,
+                                                                        member::Member& self,
+                                                                        Recorder& recorder);
 
-  /// Call it once per turn. Handles and clears `peers_changed`, `raft_messages` and
+  /// Call it once per turn. Handles and clears `peers_changed`, `announce`, `raft_messages` and
   /// `peer_messages`, and writes the sockets.
   void send(member::Outputs& outputs);
   /// Call it on each tick. With metrics, it pings the peers once a second.
   void tick();
-  /// Set once a peer turns out to know this member with another data directory. It must then stop.
-  const std::optional<std::string>& stop_reason() const { return stop_reason_; }
 
  private:
   PeerNetwork(net::EventLoop& loop, net::TransportOptions options, member::Member& self,
-              net::IncarnationsFile& incarnations, Recorder& recorder, const Settings& settings);
+              Recorder& recorder, const Settings& settings);
 
   net::PeerTransport::Handlers handlers();
   void update_peers();
   std::expected<net::Access, std::string> admit(const net::Inbound& connection);
-  std::expected<void, std::string> check_incarnations(const net::Inbound& connection,
-                                                      const Introduction& peer);
-  void note_replaced(std::uint64_t witness);
-  std::string name_of(std::uint64_t id) const;
   void receive(const net::Inbound& connection, std::string_view bytes);
   void receive_datagram(const net::Inbound& connection, const TracedDatagram& traced);
   bool record_round_trip(std::uint64_t peer, const member::PeerMessage& message);
@@ -71,7 +64,6 @@ class PeerNetwork {
   void close(const net::Inbound& connection, std::string reason);
 
   member::Member& self_;
-  net::IncarnationsFile& incarnations_;
   Recorder& recorder_;
   PeerMetrics* metrics_;
   TlsFiles tls_;
@@ -82,7 +74,6 @@ class PeerNetwork {
   JoinHandler joins_;
   /// The sender and connection of each MembershipQuery in this turn.
   std::vector<std::pair<std::uint64_t, net::ConnectionId>> queries_;
-  std::optional<std::string> stop_reason_;
 };
 
 }  // namespace raft::service

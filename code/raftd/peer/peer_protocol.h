@@ -21,23 +21,16 @@
 
 namespace raft::service {
 
-/// The reason for rejecting a member that has run with another directory. The dialer recognizes
-/// this text, so it is part of the protocol. It begins with etcd's words, which people search for.
-inline constexpr const char* already_bootstrapped =
-    "the member has already been bootstrapped with another data directory, which holds its votes "
-    "and log. Start it with that directory (--data-dir), or remove the member from the cluster and "
-    "add a new one";
-
 /// The reason for rejecting a JoinRequest from a member that has not been added.
 inline constexpr const char* not_added = "no member has these peer URLs";
 
 /// A running member describes itself.
 struct Introduction {
   member::AddressBook::Entry member = {};
-  std::uint64_t incarnation = 0;  ///< its own (coordination/incarnations.h); 0: none
+  std::uint64_t unused = 0;  ///< a hello has the same layout in every version
 
   static auto parts(auto& self) {
-    return std::tie(self.member.seat.value, self.member.id, self.member, self.incarnation);
+    return std::tie(self.member.seat.value, self.member.id, self.member, self.unused);
   }
 };
 

@@ -49,7 +49,7 @@ Unary* Backend::serve(ClientCall& call, member::Request request, Responder respo
   Unary* const reactor = call.unary_reactor();
   submit(call, std::move(request),
          [&call, respond = std::move(respond)](const member::Response& done) mutable {
-           call.finish(done.result ? respond(done) : status_of(done.result.error()));
+           call.finish(done.result ? respond(done) : status_of(done));
          });
   return reactor;
 }

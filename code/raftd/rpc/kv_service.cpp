@@ -164,7 +164,7 @@ class KvService final : public RawKvService {
     auto& call = dynamic_cast<ClientCall&>(context);
     Unary* const reactor = call.unary_reactor();
     const auto respond = [this, &call, response](member::Response done) {
-      if (!done.result) return call.finish(status_of(done.result.error()));
+      if (!done.result) return call.finish(status_of(done));
       encode(backend_, std::move(done), [&call, response](Bytes encoded) {
         call.count_sent(encoded.Length());
         response->Swap(&encoded);

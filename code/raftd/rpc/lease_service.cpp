@@ -101,7 +101,7 @@ class KeepAliveStream final : public KeepAliveReactor {
 
   void write_first() {
     const member::Response& done = *renewals_.front().response;
-    if (!done.result) return finish(status_of(done.result.error()));
+    if (!done.result) return finish(status_of(done));
     set_header(done.header, *response_.mutable_header());
     response_.set_id(renewals_.front().lease);
     response_.set_ttl(std::get<member::LeaseStatus>(*done.result).ttl);

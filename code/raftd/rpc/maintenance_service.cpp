@@ -39,6 +39,7 @@ void fill_status(const member::Result&, const member::Member& local,
   if (status.leader == 0) {
     out.add_errors(std::string(store::describe(store::Error::no_leader).text));
   }
+  if (const auto missing = local.describe_missing_founders()) out.add_errors(*missing);
   for (const store::Alarm& alarm : local.state().store().alarms()) {
     const auto type = static_cast<etcdserverpb::AlarmType>(alarm.type);
     out.add_errors("memberID:" + std::to_string(alarm.member) +

@@ -91,7 +91,7 @@ Unary* PasswordCalls::set_password(ClientCall& call, const std::string& password
   const auto respond = [&header, &call](const member::Response& done) {
     set_header(done.header, header);
     if (done.result) call.count_sent(header.ByteSizeLong());
-    call.finish(done.result ? grpc::Status::OK : status_of(done.result.error()));
+    call.finish(done.result ? grpc::Status::OK : status_of(done));
   };
   const auto hash_and_store = [this, &password, &call, context, respond,
                                make_change = std::move(make_change)] {
@@ -100,7 +100,7 @@ Unary* PasswordCalls::set_password(ClientCall& call, const std::string& password
     backend_.runtime().submit(member::AuthRequest{make_change(*std::move(hash))}, context, respond);
   };
   const auto enqueue = [this, &call, hash_and_store](const member::Response& permitted) {
-    if (!permitted.result) return call.finish(status_of(permitted.result.error()));
+    if (!permitted.result) return call.finish(status_of(permitted));
     if (passwords_.add(password_job(call, hash_and_store))) return;
     call.finish(status_of(store::Error::too_many_requests));
   };

@@ -12,7 +12,11 @@ namespace raft::service {
 namespace {
 
 // After UNAVAILABLE, etcdctl would repeat the call forever, and never show the reason.
-grpc::Status backup_failure(store::Error error, bool local, bool require_leader) {
+grpc::Status backup_failure(const member::Response& failed, bool local, bool require_leader) {
+  const store::Error error = failed.result.error();
+  if (error == store::Error::unfounded) {
+    return {grpc::StatusCode::FAILED_PRECONDITION, failed.message};
+  }
   const bool unconfirmed =
       error == store::Error::timeout || (error == store::Error::no_leader && !require_leader);
   if (local || !unconfirmed) return status_of(error);
@@ -32,9 +36,7 @@ SnapshotStream::SnapshotStream(Backend& backend, ClientCall& call)
   const member::RequestContext context = backend.context_of(call);
   const bool require_leader = context.require_leader;
   const auto start = [this, local, require_leader](const member::Response& done) {
-    if (!done.result) {
-      return call_.finish(*this, backup_failure(done.result.error(), local, require_leader));
-    }
+    if (!done.result) return call_.finish(*this, backup_failure(done, local, require_leader));
     bytes_.emplace(*std::get<member::Backup>(*done.result));
     set_header(done.header, *response_.mutable_header());
     response_.set_version(interface_version);

@@ -178,4 +178,9 @@ grpc::Status status_of(store::Error error) {
   return {same_number<grpc::StatusCode>(told.code), std::string(told.text)};
 }
 
+grpc::Status status_of(const member::Response& failed) {
+  const grpc::Status status = status_of(failed.result.error());
+  return failed.message.empty() ? status : grpc::Status(status.error_code(), failed.message);
+}
+
 }  // namespace raft::service

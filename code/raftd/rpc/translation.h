@@ -6,6 +6,7 @@
 #include <grpcpp/support/status.h>
 #include <rpc.pb.h>
 
+#include "raftd/member/request.h"
 #include "raftd/store/requests.h"
 #include "raftd/store/responses.h"
 
@@ -31,5 +32,7 @@ void translate(const store::Event& event, mvccpb::Event& message);
 
 /// In etcd's words and with its code.
 grpc::Status status_of(store::Error error);
+/// For a response that has an error.
+grpc::Status status_of(const member::Response& failed);
 
 }  // namespace raft::service

@@ -9,6 +9,7 @@
 #include "raftd/base/log_line.h"
 #include "raftd/datadir/data_directory.h"
 #include "raftd/datadir/recover_member.h"
+#include "raftd/datadir/same_cluster.h"
 #include "raftd/metrics/metrics.h"
 #include "raftd/peer/join.h"
 #include "raftd/tracing/trace_file.h"
@@ -45,20 +46,25 @@ std::expected<std::unique_ptr<Runtime>, std::string> Runtime::start(
       load_or_join({.book = settings.book, .me = settings.me, .founder = !settings.joins},
                    settings.client_urls, settings.peer_tls, *directory);
   if (!identity) return std::unexpected(settings.directory + ": " + identity.error());
-  auto member = recover_member(settings, *identity);
+  auto records = open_records(*identity, *std::move(directory));
+  if (!records) return std::unexpected(settings.directory + ": " + records.error());
+  const auto admission = (*records)->admission_settings();
+  auto member = recover_member(settings, *identity, admission);
   if (!member) return std::unexpected(member.error());
-  auto incarnations = open_incarnations(*identity, *std::move(directory));
-  if (!incarnations) return std::unexpected(settings.directory + ": " + incarnations.error());
-  const auto recorded = update_inventory(settings.directory, incarnations->root());
+  const auto ours = check_same_cluster(settings, *identity, (*member)->book());
+  if (!ours) return std::unexpected(ours.error());
+  const auto numbered = (*records)->store_own_number();
+  if (!numbered) return std::unexpected(settings.directory + ": " + numbered.error());
+  const auto recorded = update_inventory(settings.directory, (*records)->root());
   if (!recorded) return std::unexpected(recorded.error());
   // That has just created the manifest of a new log, so the first recovery's plan is out of date.
-  if ((*member)->log_is_new()) member = recover_member(settings, *identity);
+  if ((*member)->log_is_new()) member = recover_member(settings, *identity, admission);
   if (!member) return std::unexpected(member.error());
   auto log = storage::FileDisk::open(settings.directory + "/" + identity->log_folder());
   if (!log) return std::unexpected(log.error().text);
 
   std::unique_ptr<Runtime> self(
-      new Runtime(settings, *std::move(member), *std::move(incarnations), std::move(on_failure)));
+      new Runtime(settings, *std::move(member), *std::move(records), std::move(on_failure)));
   Runtime& runtime = *self;
   if (instrumented) runtime.metrics_ = std::make_unique<Metrics>();
   if (!settings.trace.empty()) {
@@ -69,7 +75,7 @@ std::expected<std::unique_ptr<Runtime>, std::string> Runtime::start(
   auto peers =
       PeerNetwork::start({peer_addresses, settings.peer_tls, settings.most_bytes_per_request,
                           instrumented ? &runtime.metrics_->peers : nullptr},
-                         runtime.loop_, *runtime.member_, runtime.incarnations_, runtime.recorder_);
+                         runtime.loop_, *runtime.member_, runtime.recorder_);
   if (!peers) return std::unexpected(peers.error());
   runtime.peers_ = *std::move(peers);
   const auto disk_completed = [&runtime](std::vector<storage::DiskCompletion> done) {
@@ -87,10 +93,10 @@ std::expected<std::unique_ptr<Runtime>, std::string> Runtime::start(
 }
 
 Runtime::Runtime(const MemberSettings& settings, std::unique_ptr<member::Member> member,
-                 net::IncarnationsFile incarnations, FailureHandler on_failure)
+                 std::unique_ptr<net::RecordFiles> records, FailureHandler on_failure)
     : directory_(settings.directory),
       tokens_(settings.logins.web_tokens),
-      incarnations_(std::move(incarnations)),
+      records_(std::move(records)),
       recorder_(member->status().slot),
       member_(std::move(member)),
       on_failure_(std::move(on_failure)) {
@@ -106,7 +112,7 @@ Runtime::~Runtime() {
   // Recording where the log ends lets the next start notice an older copy of its whole directory.
   const auto failed = member_->failure();
   if (failed && !failed->permanent) return;
-  const auto recorded = update_inventory(directory_, incarnations_.root());
+  const auto recorded = update_inventory(directory_, records_->root());
   if (!recorded) log_line(Gravity::warning, recorded.error());
 }
 
@@ -124,8 +130,6 @@ void Runtime::tick() {
 }
 
 bool Runtime::turn() {
-  // A graceful shutdown would still acknowledge writes into the wrong directory.
-  if (peers_->stop_reason()) member_->stop_serving();
   member::Outputs& out = member_->proceed(read_clocks());
   disk_->ask(std::exchange(out.disk, {}));
   peers_->send(out);
@@ -133,7 +137,8 @@ bool Runtime::turn() {
   for (const member::LogEvent& event : std::exchange(out.log, {})) write_log(event);
   member_->deliver();
   recorder_.tell(member_->durable_save());
-  if (const auto failed = failure(); failed && on_failure_) std::exchange(on_failure_, {})(*failed);
+  const auto failed = member_->failure();
+  if (failed && on_failure_) std::exchange(on_failure_, {})(*failed);
   return member_->has_work();
 }
 
@@ -151,11 +156,6 @@ void Runtime::record_sync(const std::string& file, std::chrono::nanoseconds dura
       fmt::format("slow disk: syncing {} took {:.1f} s. Writes wait for syncs, so use a faster or "
                   "less busy disk",
                   file, in_seconds(duration)));
-}
-
-std::optional<member::Failure> Runtime::failure() const {
-  if (const auto& reason = peers_->stop_reason()) return member::Failure{*reason, true};
-  return member_->failure();
 }
 
 void Runtime::trace(Recorder::Listener listener, std::size_t tail) {

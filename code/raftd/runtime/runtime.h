@@ -16,7 +16,7 @@
 
 #include "raft/net/disk_thread.h"
 #include "raft/net/event_loop.h"
-#include "raft/net/incarnations_file.h"
+#include "raft/net/record_files.h"
 #include "raftd/auth/tokens.h"
 #include "raftd/base/throttled_warning.h"
 #include "raftd/datadir/member_settings.h"
@@ -70,13 +70,12 @@ class Runtime {
 
  private:
   Runtime(const MemberSettings& settings, std::unique_ptr<member::Member> member,
-          net::IncarnationsFile incarnations, FailureHandler on_failure);
+          std::unique_ptr<net::RecordFiles> records, FailureHandler on_failure);
 
   void tick();
   bool turn();
   void run_job(member::Job job);
   void record_sync(const std::string& file, std::chrono::nanoseconds duration);
-  std::optional<member::Failure> failure() const;
 
   std::unique_ptr<Metrics> metrics_;
   ThrottledWarning slow_sync_warning_;
@@ -84,7 +83,7 @@ class Runtime {
   net::EventLoop jobs_;  // a thread for large reads and hashes
   std::string directory_;
   Tokens tokens_;
-  net::IncarnationsFile incarnations_;
+  std::unique_ptr<net::RecordFiles> records_;
   Recorder recorder_;
   std::unique_ptr<member::Member> member_;
   std::unique_ptr<PeerNetwork> peers_;

@@ -44,6 +44,8 @@ ErrorText describe(Error error) {
 
     case Error::no_leader:
       return {unavailable, "etcdserver: no leader"};
+    case Error::unfounded:
+      return {unavailable, "the cluster has not formed"};
     case Error::not_leader:
       return {failed_precondition, "etcdserver: not leader"};
     case Error::leader_changed:

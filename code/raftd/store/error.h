@@ -84,8 +84,9 @@ enum class Error : std::uint8_t {
   response_too_large,
   canceled,
   anonymous_remote_client,
+  unfounded,
 };
-constexpr Error last_of(Error) { return Error::anonymous_remote_client; }
+constexpr Error last_of(Error) { return Error::unfounded; }
 
 /// As a client is told.
 struct ErrorText {

@@ -1,61 +1,90 @@
-// The directories of an Environment's machines, and the check of their incarnation numbers. A real
-// connection delivers the numbers ahead of its frames, so here each message carries them.
+// The directories of an Environment's machines, and their announcements. A real connection delivers
+// an announcement ahead of its frames, so here each message carries one.
 
 #include <memory>
 #include <utility>
 
-#include "sim/member_sim/bugs.h"
 #include "sim/member_sim/environment.h"
 
 namespace raft::member_sim {
 
-using coordination::Incarnations;
-
 void Environment::swap_directory(Machine& machine, Directory& other) {
   crash(machine, /*power_failure=*/false);
   std::swap(machine.disk, other.disk);
-  std::swap(machine.known, other.known);
+  std::swap(machine.records, other.records);
   directories_swapped_ = true;
 }
 
 // A counter serves as well as a random number, and leaves the run's other choices as they are.
-void Environment::draw_incarnation(Machine& machine) {
-  if (machine.known) return;
-  Incarnations own;
-  own.set(machine.incarnation_key(), ++last_number_);
-  machine.known = std::make_shared<Incarnations>(std::move(own));
+coordination::Admission::Settings Environment::admission_settings(Machine& machine) {
+  coordination::Incarnations& numbers = machine.records.numbers;
+  if (!numbers.find(machine.owner())) numbers.set(machine.owner(), ++last_number_);
+  const auto store = [&machine](const coordination::DirectoryRecords& records) {
+    machine.records = records;
+    return std::expected<void, std::string>();
+  };
+  return {.stored = machine.records, .start = ++last_number_, .store = store};
 }
 
-bool Environment::admit(Machine& from, const KnownIncarnations& sent, Machine& to) {
-  if (to.admitted[from.id] == sent || !rule_enabled("check-incarnations")) return true;
-  Incarnations theirs;
-  theirs.set(from.incarnation_key(), sent->find(from.incarnation_key()).value_or(0));
-  if (rule_enabled("share-incarnations")) theirs = *sent;
+SentAnnouncement Environment::announce(Machine& from, const Machine& to) {
+  SentAnnouncement& latest = from.announced[to.id];
+  if (!latest || latest->receiver_run != to.incarnation) {
+    latest = std::make_shared<Handshake>(announcement_for(from, to), from.url, from.incarnation,
+                                         to.incarnation);
+  }
+  return latest;
+}
 
-  auto merged = to.known->merge(to.incarnation_key(), from.incarnation_key(), theirs);
-  if (merged) {
-    if (*merged != *to.known) to.known = std::make_shared<Incarnations>(*std::move(merged));
-    to.admitted[from.id] = sent;
+// A transport dials every peer and announces itself, even if it has no frame to send.
+void Environment::dial_peers(Machine& machine) {
+  for (Machine* const peer : machines_) {
+    if (peer == &machine || !peer->running || !machine.has_route_to(*peer)) continue;
+    const SentAnnouncement sent = announce(machine, *peer);
+    if (peer->admitted[machine.id] == sent) continue;
+    for (const Transit transit : draw_transits(1)) {
+      transmit(machine, *peer, transit, 0,
+               [this, &machine, sent, peer] { admit(machine, sent, *peer); });
+    }
+  }
+}
+
+bool Environment::admit(Machine& from, SentAnnouncement sent, Machine& to) {
+  const bool sender_runs = from.incarnation == sent->sender_run;
+  // A frame reaches a restarted peer only on a new connection. Raft must survive one that comes
+  // from nowhere too, but only the new handshake can tell a copy what it has acknowledged.
+  if (sent->receiver_run != to.incarnation) {
+    if (sender_runs) sent = announce(from, to);
+    if (!sender_runs && directories_swapped_) return false;
+  }
+  if (to.admitted[from.id] == sent) return true;
+  const auto admitted = check_peer(from, *sent, to);
+  if (admitted) {
+    to.admitted[from.id] = std::move(sent);
     return true;
   }
+  // A late announcement of an earlier run lacks the later starts, but its rejection reaches nobody.
+  if (!sender_runs || !admitted.error().contains("directory")) return false;
   if (!directories_swapped_) {
     report_.fail(now(), Guarantee::recovery,
-                 to.name + " rejected " + from.name + ", although no directory was replaced.");
+                 fmt::format("{} rejected {}, although no directory was replaced: {}", to.name,
+                             from.name, admitted.error()));
   }
-  using Kind = Incarnations::Conflict::Kind;
-  if (merged.error().kind == Kind::peer_replaced) stop_replaced(from, sent);
-  if (merged.error().kind == Kind::self_replaced) stop_replaced(to, to.known);
+  after(between(settings_.min_latency, settings_.max_latency),
+        [this, &from, &to, run = from.incarnation, reason = admitted.error()] {
+          post(from, run, [this, &from, &to, reason] { rejected_by(from, to, reason); });
+        });
   return false;
 }
 
-// The machine may have another directory by the time that the rejection arrives.
-void Environment::stop_replaced(Machine& machine, const KnownIncarnations& known) {
-  after(between(settings_.min_latency, settings_.max_latency), [this, &machine, known] {
-    const Incarnations::Member self = machine.incarnation_key();
-    if (!machine.running || machine.known->find(self) != known->find(self)) return;
-    note("{} stops, because a peer has met it with another directory", machine.name);
-    crash(machine, /*power_failure=*/false);
-  });
+void Environment::stop_refused(Machine& machine, const std::string& reason) {
+  note("{} stops: {}", machine.name, reason);
+  ++machine.refusals;
+  if (!directories_swapped_) {
+    report_.fail(
+        now(), Guarantee::recovery,
+        fmt::format("{} stopped, although no directory was replaced: {}", machine.name, reason));
+  }
+  stop(machine);
 }
 
 }  // namespace raft::member_sim

@@ -1,5 +1,5 @@
 // The machines of an Environment: their driver loop, disks and faults. simulated_network.cpp has
-// the messages, and directories.cpp has the check of incarnation numbers.
+// the messages, and directories.cpp has the announcements.
 
 #include "sim/member_sim/environment.h"
 
@@ -46,7 +46,6 @@ Machine& Environment::leader_or_any(Dice& dice, unsigned percent) {
 
 void Environment::start(Machine& machine) {
   if (machine.running || machine.removed || !boot(machine)) return;
-  draw_incarnation(machine);
   machine.running = true;
   machine.changed_at = now();
   ++machine.incarnation;
@@ -75,6 +74,7 @@ void Environment::schedule_tick(Machine& machine) {
     if (machine.incarnation != incarnation) return;
     schedule_tick(machine);
     if (now() < machine.paused_until) return;
+    dial_peers(machine);
     tick(machine);
     schedule_turn(machine);
   });
@@ -123,7 +123,7 @@ void Environment::stop(Machine& machine) {
   machine.changed_at = now();
   machine.paused_until = {};
   machine.turn_due = machine.disk_busy = false;
-  machine.connections.clear();
+  machine.announced.clear();
   machine.admitted.clear();
 }
 

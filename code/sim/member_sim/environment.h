@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <cstdint>
+#include <expected>
 #include <map>
 #include <string>
 #include <utility>
@@ -114,6 +115,11 @@ class Environment {
   virtual void disk_completed(Machine& machine, const storage::DiskCompletion& completion) = 0;
   /// Lets the program act on its inputs, and carries out its outputs.
   virtual void take_turn(Machine& machine) = 0;
+  virtual coordination::Announcement announcement_for(Machine& from, const Machine& to) = 0;
+  /// Returns the reason for which `to` rejects the connection.
+  virtual std::expected<void, std::string> check_peer(Machine& from, const Handshake& sent,
+                                                      Machine& to) = 0;
+  virtual void rejected_by(Machine& machine, const Machine& peer, const std::string& reason) = 0;
 
   /// The machine must not move afterwards.
   void add(Machine& machine) { machines_.push_back(&machine); }
@@ -130,14 +136,15 @@ class Environment {
   /// Posts `receive` at `to`, unless the message is lost. `traced` is 0 if it is not in the trace.
   void transmit(Machine& from, Machine& to, Transit transit, MessageId traced,
                 Scheduler::Task receive);
-  /// Whether a message that has arrived is the first on its connection, after the handshake.
-  static bool opens_connection(const Machine& from, Machine& to) {
-    return std::exchange(to.connections[from.id], from.incarnation) != from.incarnation;
-  }
 
-  /// Whether `to` accepts a message that `from` sent when it knew `sent`. Stops a machine that has
-  /// run with another directory.
-  bool admit(Machine& from, const KnownIncarnations& sent, Machine& to);
+  /// For boot(). Gives a new directory its number.
+  coordination::Admission::Settings admission_settings(Machine& machine);
+  /// What a message carries. Clear Machine::announced when the program's announcement changes.
+  SentAnnouncement announce(Machine& from, const Machine& to);
+  /// Whether `to` accepts a message that carries `sent`.
+  bool admit(Machine& from, SentAnnouncement sent, Machine& to);
+  /// The program has found that it has the wrong directory.
+  void stop_refused(Machine& machine, const std::string& reason);
   bool directories_swapped() const { return directories_swapped_; }
 
   Millis between(Millis low, Millis high) { return random().between(low, high); }
@@ -147,8 +154,7 @@ class Environment {
   Report& findings() { return report_; }
 
  private:
-  void draw_incarnation(Machine& machine);
-  void stop_replaced(Machine& machine, const KnownIncarnations& known);
+  void dial_peers(Machine& machine);
   void schedule_tick(Machine& machine);
   void drive_disk(Machine& machine);
   void lose(const Machine& to, MessageId traced, trace::LossReason reason);
@@ -166,7 +172,7 @@ class Environment {
   NetworkFaults faults_;
   Millis faults_until_{0};
   Millis network_sound_since_{0};
-  std::uint64_t last_number_ = 0;  // of a directory
+  std::uint32_t last_number_ = 0;  // of a directory or a start
   bool directories_swapped_ = false;
 };
 

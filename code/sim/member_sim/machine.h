@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/coordination/incarnations.h"
+#include "raft/coordination/admission.h"
 #include "raft/storage/simulated_disk.h"
 #include "raftd/member/settings.h"
 #include "sim/member_sim/scheduler.h"
@@ -45,13 +45,20 @@ class HostClock {
   std::int64_t skew_seconds_ = 0;
 };
 
-/// The contents of a file `incarnations`, shared with the messages that were sent after it.
-using KnownIncarnations = std::shared_ptr<const coordination::Incarnations>;
+/// What one run of a machine has told one run of a peer.
+struct Handshake {
+  coordination::Announcement announcement;
+  std::string url;
+  std::uint64_t sender_run = 0;  ///< see Machine::incarnation
+  std::uint64_t receiver_run = 0;
+};
+/// Shared with the messages that were sent after it.
+using SentAnnouncement = std::shared_ptr<const Handshake>;
 
 /// A data directory that is not in use. The default is an empty one.
 struct Directory {
   storage::SimulatedDisk disk = {};
-  KnownIncarnations known = {};
+  coordination::DirectoryRecords records = {};
 };
 
 /// Its Environment changes it. Others only read it.
@@ -61,13 +68,14 @@ struct Machine {
   ServerId server = {};
   std::string url = {};  ///< where it listens for peers
   storage::SimulatedDisk disk = {};
-  KnownIncarnations known = {};  ///< beside the log on its disk; null before the first start
+  coordination::DirectoryRecords records = {};  ///< beside the log on its disk
   HostClock clock = {};
 
   bool running = false;
   std::uint64_t incarnation = 0;  ///< changes whenever the program starts or stops
   Millis changed_at{0};           ///< when that last happened
   bool removed = false;           ///< it has left the cluster, and does not start again
+  unsigned refusals = 0;          ///< how often it has stopped because of its directory
 
   Millis paused_until{0};
   Millis slow_disk_until{0};
@@ -78,13 +86,13 @@ struct Machine {
   bool disk_busy = false;
   /// The URLs that it dials for each peer, by member ID.
   std::map<std::uint64_t, std::vector<std::string>> routes = {};
-  /// The incarnation of each peer that has connected to this incarnation, by member ID.
-  std::map<std::uint64_t, std::uint64_t> connections = {};
-  /// The latest numbers of each peer that the running program has accepted, by member ID.
-  std::map<std::uint64_t, KnownIncarnations> admitted = {};
+  /// The latest that the running program has sent to each peer, by member ID.
+  std::map<std::uint64_t, SentAnnouncement> announced = {};
+  /// The latest of each peer that the running program has accepted, by member ID.
+  std::map<std::uint64_t, SentAnnouncement> admitted = {};
 
   ServerId slot() const { return server; }
-  coordination::Incarnations::Member incarnation_key() const { return {server, id}; }
+  coordination::Incarnations::Member owner() const { return {server, id}; }
   bool has_route_to(const Machine& peer) const {
     const auto found = routes.find(peer.id);
     return found != routes.end() && std::ranges::count(found->second, peer.url) > 0;

@@ -167,6 +167,7 @@ void SimulatedCluster::join(Host& via, std::uint64_t id, std::function<void()> d
 bool SimulatedCluster::boot(Machine& machine) {
   Host& host = host_of(machine);
   host.settings.seed = stirred(host.id) + host.incarnation;
+  host.settings.admission = admission_settings(host);
   auto member = member::Member::start(host.settings, host.disk);
   if (!member) {
     findings().fail(now(), Guarantee::recovery,
@@ -230,6 +231,9 @@ void SimulatedCluster::take_turn(Machine& machine) {
   }
   if (member.state().has_backlog()) ++findings().coverage["turns with a delete backlog"];
   member.deliver();
+  if (const auto failure = member.failure(); failure && failure->wrong_directory) {
+    return stop_refused(host, failure->reason);
+  }
   if (hooks.turn_ended) hooks.turn_ended(host);
 
   if (const auto failure = member.failure()) {
@@ -257,6 +261,7 @@ void SimulatedCluster::take_turn(Machine& machine) {
 void SimulatedCluster::handle_outputs(Host& host, member::Outputs& out) {
   ask_disk(host, out.disk);
   if (std::exchange(out.peers_changed, false)) update_routes(host);
+  if (std::exchange(out.announce, false)) host.announced.clear();
   for (Message& message : out.raft_messages) {
     const std::uint64_t to = message.to_member.value;
     send(host, to, std::move(message));
@@ -297,6 +302,20 @@ void SimulatedCluster::update_routes(Host& host) {
   set_routes(host, std::move(routes));
 }
 
+coordination::Announcement SimulatedCluster::announcement_for(Machine& from, const Machine& to) {
+  return host_of(from).member->announcement_for(to.id);
+}
+
+std::expected<void, std::string> SimulatedCluster::check_peer(Machine& from, const Handshake& sent,
+                                                              Machine& to) {
+  return feed(host_of(to)).admit(host_of(from).greeting, sent.announcement);
+}
+
+void SimulatedCluster::rejected_by(Machine& machine, const Machine& peer,
+                                   const std::string& reason) {
+  feed(host_of(machine)).rejected_by(peer.id, reason);
+}
+
 void SimulatedCluster::send(Host& from, std::uint64_t to_id, Packet packet) {
   Host* const to = find(to_id);
   if (to == nullptr) return;
@@ -322,8 +341,8 @@ void SimulatedCluster::send(Host& from, std::uint64_t to_id, Packet packet) {
       traced = ++findings().last_message;
       record(from, trace::Sent{traced, std::get<Message>(packet)});
     }
-    auto arrive = [this, &from, known = from.known, to, traced, packet]() mutable {
-      if (!is_reply(packet) && !admit(from, known, *to)) return;
+    auto arrive = [this, &from, sent = announce(from, *to), to, traced, packet]() mutable {
+      if (!is_reply(packet) && !admit(from, sent, *to)) return;
       receive(from, *to, std::move(packet), traced);
     };
     transmit(from, *to, transit, traced, std::move(arrive));
@@ -333,7 +352,6 @@ void SimulatedCluster::send(Host& from, std::uint64_t to_id, Packet packet) {
 void SimulatedCluster::receive(const Host& from, Host& to, Packet packet, MessageId traced) {
   ++findings().coverage["messages delivered"];
   member::Member& member = feed(to);
-  if (!is_reply(packet) && opens_connection(from, to)) member.introduce(from.greeting);
   if (auto* const message = std::get_if<member::PeerMessage>(&packet)) {
     for (const auto& observer : hooks.received) observer(*message);
     return member.receive(from.id, std::move(*message));

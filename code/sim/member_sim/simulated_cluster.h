@@ -68,6 +68,10 @@ class SimulatedCluster : public Environment {
   void tick(Machine& machine) final { host_of(machine).member->tick(); }
   void disk_completed(Machine& machine, const storage::DiskCompletion& completion) final;
   void take_turn(Machine& machine) final;
+  coordination::Announcement announcement_for(Machine& from, const Machine& to) final;
+  std::expected<void, std::string> check_peer(Machine& from, const Handshake& sent,
+                                              Machine& to) final;
+  void rejected_by(Machine& machine, const Machine& peer, const std::string& reason) final;
 
   Host& add_host(const member::AddressBook& book, ServerId slot, bool founder);
   // The host's member, which is about to get an input.

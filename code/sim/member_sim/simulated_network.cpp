@@ -15,7 +15,7 @@ void Environment::set_routes(Machine& machine, Routes routes) {
     const auto route = routes.find(peer->id);
     if (route == routes.end()) continue;
     const auto old = machine.routes.find(peer->id);
-    if (old == machine.routes.end() || *old != *route) peer->connections.erase(machine.id);
+    if (old == machine.routes.end() || *old != *route) machine.announced.erase(peer->id);
   }
   machine.routes = std::move(routes);
 }

@@ -45,7 +45,12 @@ struct Peer {
   std::vector<Failure> inbound_failures;
   std::vector<Failure> outbound_failures;
   int connects = 0;
+  std::string announcement;
 
+  void announce(std::string latest) {
+    announcement = std::move(latest);
+    transport->update_announcements();
+  }
   std::string address() const { return "127.0.0.1:" + std::to_string(port); }
 };
 
@@ -189,25 +194,25 @@ TEST_F(Transport, passes_the_hello_and_replies_only_on_request) {
   EXPECT_TRUE(eventually([&] { return dialer.replies == std::vector{"reply"s}; }));
 }
 
-TEST_F(Transport, sends_the_latest_incarnations_ahead_of_each_frame) {
-  const TransportOptions options{.versions = {.max = incarnations_version}, .max_queued_bytes = 1};
+TEST_F(Transport, sends_the_latest_announcement_ahead_of_each_frame) {
+  const TransportOptions options{.versions = {.max = announcement_version}, .max_queued_bytes = 1};
   Peer& dialer = start(1, options);
   Peer& receiver = start(2, options);
-  on_loop([&] { dialer.transport->set_incarnations("first"); });
+  on_loop([&] { dialer.announce("first"); });
   dial(dialer, 2, receiver.address());
   ASSERT_TRUE(eventually([&] { return dialer.connects == 1; }));
   on_loop([&] {
     EXPECT_TRUE(dialer.transport->send(2, "fills the queue"));
-    for (const char* next : {"second", "second"}) dialer.transport->set_incarnations(next);
+    for (const char* next : {"second", "second"}) dialer.announce(next);
     dialer.transport->flush();
   });
   ASSERT_TRUE(eventually([&] { return receiver.hellos.size() >= 2; }));
 
   on_loop([&] {
-    EXPECT_EQ(receiver.hellos.at(0).incarnations, "first");
-    EXPECT_EQ(receiver.hellos.back().incarnations, "second");
+    EXPECT_EQ(receiver.hellos.at(0).announcement, "first");
+    EXPECT_EQ(receiver.hellos.back().announcement, "second");
     receiver.verdict = std::unexpected("another history");
-    dialer.transport->set_incarnations("third");
+    dialer.announce("third");
     dialer.transport->flush();
     dialer.transport->send(2, "depends on the third");
     dialer.transport->flush();
@@ -219,34 +224,34 @@ TEST_F(Transport, sends_the_latest_incarnations_ahead_of_each_frame) {
   EXPECT_EQ(on_loop([&] { return receiver.frames; }), std::vector{"fills the queue"s});
 }
 
-TEST_F(Transport, sends_incarnations_that_change_during_the_handshake) {
-  const TransportOptions options{.versions = {.max = incarnations_version}};
+TEST_F(Transport, sends_an_announcement_that_changes_during_the_handshake) {
+  const TransportOptions options{.versions = {.max = announcement_version}};
   Peer& dialer = start(1, options);
   Peer& receiver = start(2, options);
   on_loop([&] {
-    receiver.during_hello = [&] { dialer.transport->set_incarnations("newer"); };
+    receiver.during_hello = [&] { dialer.announce("newer"); };
     dialer.transport->set_peers({{2, {receiver.address()}}});
     dialer.transport->send(2, "frame");
   });
   ASSERT_TRUE(eventually([&] { return !receiver.frames.empty(); }));
-  EXPECT_EQ(on_loop([&] { return receiver.hellos.back().incarnations; }), "newer");
+  EXPECT_EQ(on_loop([&] { return receiver.hellos.back().announcement; }), "newer");
 }
 
-TEST_F(Transport, sends_no_incarnations_to_a_peer_of_version_1) {
-  Peer& dialer = start(1, {.versions = {.max = incarnations_version}});
+TEST_F(Transport, sends_no_announcement_to_a_peer_of_version_1) {
+  Peer& dialer = start(1, {.versions = {.max = announcement_version}});
   Peer& receiver = start(2);
   dial(dialer, 2, receiver.address());
   ASSERT_TRUE(eventually([&] { return dialer.connects == 1; }));
-  on_loop([&] { dialer.transport->set_incarnations("numbers"); });
+  on_loop([&] { dialer.announce("numbers"); });
   send(dialer, 2, "frame");
   ASSERT_TRUE(eventually([&] { return !receiver.frames.empty(); }));
   EXPECT_EQ(on_loop([&] { return receiver.frames; }), std::vector{"frame"s});
-  EXPECT_EQ(on_loop([&] { return receiver.hellos.back().incarnations; }), std::nullopt);
+  EXPECT_EQ(on_loop([&] { return receiver.hellos.back().announcement; }), "");
 }
 
-TEST_F(Transport, accepts_no_frame_before_the_incarnations) {
-  Peer& receiver = start(2, {.versions = {.max = incarnations_version}});
-  const Hello hello{.versions = {.max = incarnations_version}, .sender = 1, .receiver = 2};
+TEST_F(Transport, accepts_no_frame_before_the_announcement) {
+  Peer& receiver = start(2, {.versions = {.max = announcement_version}});
+  const Hello hello{.versions = {.max = announcement_version}, .sender = 1, .receiver = 2};
   connect_raw(receiver, framed(encode(hello)) + framed("frame"));
   EXPECT_EQ(first(receiver.inbound_failures).kind, Failure::Kind::protocol);
   EXPECT_TRUE(on_loop([&] { return receiver.frames.empty(); }));

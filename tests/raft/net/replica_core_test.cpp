@@ -55,7 +55,10 @@ class Cluster {
     storage::SimulatedDisk disk;
     Journal journal;
     std::optional<ReplicaCore> core;
-    Members peers;
+    Routes peers;
+    coordination::DirectoryRecords records;
+    std::string address;
+    std::vector<std::string> logged;
     std::map<RequestId, std::size_t> calls;
   };
 
@@ -66,6 +69,12 @@ class Cluster {
   void start(ReplicaId id) {
     Process& process = processes[id];
     process.journal = {};
+    if (process.address.empty()) process.address = address_of(id);
+    if (process.records.numbers.empty()) process.records.numbers.set(member_of(id), random.next());
+    const auto store = [&process](const coordination::DirectoryRecords& records) {
+      process.records = records;
+      return std::expected<void, std::string>();
+    };
     const Members founders{{1, address_of(1)}, {2, address_of(2)}, {3, address_of(3)}};
     const ReplicaCore::Settings settings{
         .log = {.owner = {1, id}, .segment_size = 4096, .salt = random.next()},
@@ -74,7 +83,10 @@ class Cluster {
         .request_timeout = 100,
         .membership_timeout = 300,
         .entries_per_snapshot = 8,
-        .entries_kept = 2};
+        .entries_kept = 2,
+        .address = process.address,
+        .directory = "the directory",
+        .admission = {process.records, static_cast<std::uint32_t>(random.next()), store}};
     process.core.emplace(ReplicaCore::start(settings, process.journal, process.disk).value());
   }
 
@@ -119,29 +131,38 @@ class Cluster {
   std::vector<std::optional<Result>> calls;
   std::set<ReplicaId> isolated;  // unnoticed by the transport
   ReplicaId hung_disk = 0;
+  bool authenticates = false;
   bool handshakes = true;  // otherwise frames arrive on old connections
 
  private:
   struct Packet {
-    ReplicaId from;
+    ReplicaCore::Peer sender;
     ReplicaId to;
-    std::string frame;
+    std::string frame;  // empty: only the handshake
   };
 
   bool running(ReplicaId id) const { return processes.contains(id) && processes.at(id).core; }
+  bool reaches(const Process& from, ReplicaId to) const {
+    return running(to) && from.peers.contains(to) &&
+           std::ranges::contains(from.peers.at(to), processes.at(to).address);
+  }
 
   void deliver(const Packet& packet) {
-    if (isolated.contains(packet.from) || isolated.contains(packet.to) || !running(packet.to)) {
+    if (isolated.contains(packet.sender.id) || isolated.contains(packet.to) ||
+        !running(packet.to)) {
       return;
     }
     ReplicaCore& core = *processes.at(packet.to).core;
-    if (handshakes) core.introduce(packet.from, address_of(packet.from));
-    EXPECT_TRUE(core.receive(packet.from, packet.frame));
+    if (handshakes && !core.admit(packet.sender)) return;
+    EXPECT_TRUE(packet.frame.empty() || core.receive(packet.sender.id, packet.frame));
   }
 
   void step(ReplicaId id, Process& process) {
     ReplicaCore& core = *process.core;
-    for (const auto& [peer, address] : process.peers) core.set_reachable(peer, running(peer));
+    for (const auto& [peer, addresses] : process.peers) {
+      reaches(process, peer) ? core.connected(peer, coordination::starts_version)
+                             : core.disconnected(peer);
+    }
     if (id != hung_disk) {
       while (const auto completion = process.disk.perform_next()) core.completed(*completion);
     }
@@ -149,8 +170,14 @@ class Cluster {
     ReplicaCore::Outputs out = core.proceed();
     if (out.peers) process.peers = *out.peers;
     process.disk.ask(out.disk);
+    process.logged.append_range(out.log);
+    for (const auto& [peer, addresses] : process.peers) out.frames.emplace_back(peer, "");
     for (auto& [to, frame] : out.frames) {
-      if (process.peers.contains(to)) packets_.push_back({id, to, std::move(frame)});
+      if (!reaches(process, to)) continue;
+      ReplicaCore::Peer sender{id, process.address, core.announcement_for(to)};
+      if (authenticates)
+        sender.certificate_names = {{sender.address.substr(0, sender.address.find(':'))}};
+      packets_.push_back({std::move(sender), to, std::move(frame)});
     }
     for (const auto& [request, result] : out.results) {
       calls[process.calls.at(request)] = result;

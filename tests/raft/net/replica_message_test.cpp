@@ -1,5 +1,5 @@
 /// @file
-/// The bytes of a follower's backlog notice.
+/// The bytes of a follower's backlog notice, and of a report of the members.
 
 #include "raft/net/replica_message.h"
 
@@ -29,20 +29,21 @@ TEST(ABacklogNotice, survives_encoding) {
   }
 }
 
-TEST(ABacklogNotice, has_no_index_in_version_1) {
-  const auto notice = decode_notice(encode(ResponseFrame{0, retry}));
-  ASSERT_TRUE(notice);
-  EXPECT_EQ(notice->applied.value, 0U);
-  EXPECT_TRUE(notice->far_behind);
-}
-
 TEST(ABacklogNotice, is_malformed_with_another_length_or_outcome) {
   constexpr std::string_view index = "8 bytes.";
   EXPECT_FALSE(decode_notice(encode(ResponseFrame{0, retry, "short"})));
   EXPECT_FALSE(decode_notice(encode(ResponseFrame{0, retry, "more than 8 bytes"})));
   EXPECT_FALSE(decode_notice(encode(ResponseFrame{0, applied})));
+  EXPECT_FALSE(decode_notice(encode(ResponseFrame{0, retry})));
   EXPECT_FALSE(decode_notice(encode(ResponseFrame{0, rejected, index})));
   EXPECT_FALSE(decode_notice(encode(ResponseFrame{0, unknown, index})));
+}
+
+TEST(AMembersFrame, survives_encoding) {
+  const Members members{{1, "a:1"}, {66, "b:2"}};
+  const std::string bytes = encode(MembersFrame{members});
+  EXPECT_EQ(std::get<MembersFrame>(decode_replica_frame(bytes).value()).members, members);
+  EXPECT_FALSE(decode_replica_frame(bytes.substr(0, bytes.size() - 1)));
 }
 
 }  // namespace

@@ -294,7 +294,7 @@ TEST_F(Replicas, admit_no_strangers_beyond_loopback_unless_insecure) {
 }
 
 TEST_F(Replicas, start_after_an_interrupted_first_start) {
-  ASSERT_TRUE(ReplicaDirectory::open(directory / "1", {.cluster = 7, .member = 7}, {}));
+  ASSERT_TRUE(ReplicaDirectory::open({.id = 7, .directory = directory / "1"}, {}));
   ASSERT_TRUE(std::filesystem::remove(directory / "1/replica"));
   std::filesystem::create_directory(directory / "1/log/lost+found");
   EXPECT_TRUE(write(start(options(1, 1)), "x"));

@@ -199,10 +199,10 @@ class RecoveryRun {
     new_cluster_ = survivor.cluster = recovered.owner.cluster;
     survivor.initial = recovered.initial;
     survivor.disk = log_;
-    net::Incarnations known = net::read_incarnations(root_).value();
-    if (!known.find(net::Incarnations::origin)) fail(Guarantee::recovery, "There is no origin.");
-    known.set(survivor.incarnation_key(), dice_.number(0, UINT32_MAX));
-    survivor.known = std::make_shared<net::Incarnations>(std::move(known));
+    survivor.records = {.numbers = net::read_incarnations(root_).value()};
+    if (!survivor.records.numbers.find(net::Incarnations::origin)) {
+      fail(Guarantee::recovery, "There is no origin.");
+    }
     cluster_.start(survivor);
     return true;
   }

@@ -48,6 +48,7 @@ class Run {
         report_(report),
         cluster_(plan.cluster, report, Millis(plan.seed % 2 * (plan.seed % 30)), tight_pacing),
         dice_(plan.seed) {
+    cluster_.authenticates = plan.seed % 4 < 2;
     for (const Machine* const founder : cluster_.machines()) added_.insert(founder->id);
     cluster_.turn_ended = [this](Replica& replica, const net::Members& before) {
       if (replica.members() != before) members_changed(replica, before);
@@ -98,10 +99,12 @@ class Run {
 
   // According to the leader, if there is one.
   std::vector<Replica*> members() {
-    std::vector<Replica*> replicas;
     const Replica* const leader = cluster_.leader();
-    if (leader == nullptr) return replicas;
-    for (const auto& [id, address] : leader->members()) replicas.push_back(cluster_.find(id));
+    return leader != nullptr ? members_known_to(*leader) : std::vector<Replica*>{};
+  }
+  std::vector<Replica*> members_known_to(const Replica& replica) {
+    std::vector<Replica*> replicas;
+    for (const auto& [id, address] : replica.members()) replicas.push_back(cluster_.find(id));
     return replicas;
   }
   // Mostly a member.
@@ -264,7 +267,9 @@ class Run {
 
   void announce_move() {
     if (moving_ == nullptr || changes_in_flight_ > 0) return;
-    const std::vector<Replica*> all = members();
+    std::vector<Replica*> all = members();
+    // The cluster may need the moved replica for a majority.
+    if (all.empty()) all = members_known_to(*moving_);
     if (all.empty()) return;
     Replica& at = *all[dice_.number(0, all.size() - 1)];
     if (std::ranges::count(all, moving_) == 0) moving_ = nullptr;

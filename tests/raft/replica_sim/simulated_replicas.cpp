@@ -137,7 +137,10 @@ bool SimulatedReplicas::boot(Machine& machine) {
                                        .membership_timeout = replica.membership_timeout,
                                        .entries_per_snapshot = shared.raft.entries_per_snapshot,
                                        .entries_kept = shared.raft.entries_kept,
-                                       .pacing = std::move(pacing)},
+                                       .pacing = std::move(pacing),
+                                       .address = replica.url,
+                                       .directory = "the directory",
+                                       .admission = admission_settings(replica)},
                                       *replica.state, replica.disk);
   if (!core) {
     findings().fail(now(), Guarantee::recovery, replica.name + " cannot start: " + core.error());
@@ -196,11 +199,16 @@ void SimulatedReplicas::take_turn(Machine& machine) {
 
 void SimulatedReplicas::end_turn(Replica& replica, const net::ReplicaCore::Outputs& out) {
   if (out.peers) {
-    Routes routes;
-    for (const auto& [id, address] : *out.peers) routes[id] = {address};
-    set_routes(replica, std::move(routes));
+    // The transport opens a new connection to a peer whose addresses have changed.
+    for (auto& [id, incarnation] : replica.dialed) {
+      const auto route = out.peers->find(id);
+      if (route != out.peers->end() && route->second == replica.routes[id]) continue;
+      if (std::exchange(incarnation, 0) != 0) replica.core->disconnected(id);
+    }
+    set_routes(replica, *out.peers);
     update_connections(replica);
   }
+  if (out.announce) replica.announced.clear();
   ask_disk(replica, out.disk);
   for (const auto& [to, frame] : out.frames) send(replica, to, frame);
   for (const std::string& line : out.log) note("{} logs: {}", replica.name, line);
@@ -214,6 +222,8 @@ void SimulatedReplicas::end_turn(Replica& replica, const net::ReplicaCore::Outpu
   }
   if (replica.core->busy()) schedule_turn(replica);
   turn_ended(replica, std::exchange(members_[replica.id], replica.members()));
+  const std::string stopped = replica.core ? replica.core->status().stopped.value_or("") : "";
+  if (stopped.contains("has met this replica")) stop_refused(replica, stopped);
 }
 
 // A replica notices that a peer has stopped or moved, but not that a link drops its frames.
@@ -224,16 +234,28 @@ void SimulatedReplicas::update_connections(Replica& replica) {
                     peer->cluster == replica.cluster;
     const std::uint64_t incarnation = up ? peer->incarnation : 0;
     const std::uint64_t before = std::exchange(replica.dialed[id], incarnation);
-    if (before != 0 && before != incarnation) replica.core->set_reachable(id, false);
-    replica.core->set_reachable(id, up);
-    replica.core->set_version(id, net::forwarded_reads_version);
-    // The transport dials every peer and introduces itself, even if it has no frame to send.
-    if (!up || peer == &replica || peer->connections[replica.id] == replica.incarnation) continue;
-    transmit(replica, *peer, {}, 0, [this, &replica, known = replica.known, peer] {
-      if (peer->cluster != replica.cluster || !admit(replica, known, *peer)) return;
-      if (opens_connection(replica, *peer)) peer->core->introduce(replica.id, replica.url);
-    });
+    if (before != 0 && before != incarnation) replica.core->disconnected(id);
+    if (up) replica.core->connected(id, coordination::starts_version);
   }
+}
+
+coordination::Announcement SimulatedReplicas::announcement_for(Machine& from, const Machine& to) {
+  return replica_of(from).core->announcement_for(to.id);
+}
+
+std::expected<void, std::string> SimulatedReplicas::check_peer(Machine& from,
+                                                               const member_sim::Handshake& sent,
+                                                               Machine& to) {
+  if (replica_of(from).cluster != replica_of(to).cluster) return std::unexpected("another cluster");
+  net::ReplicaCore::Peer peer{
+      .id = from.id, .address = sent.url, .announcement = sent.announcement};
+  if (authenticates) peer.certificate_names = {{sent.url.substr(0, sent.url.rfind(':'))}};
+  return replica_of(to).core->admit(peer);
+}
+
+void SimulatedReplicas::rejected_by(Machine& machine, const Machine& peer,
+                                    const std::string& reason) {
+  replica_of(machine).core->disconnected(peer.id, reason);
 }
 
 void SimulatedReplicas::send(Replica& from, net::ReplicaId to_id, const std::string& frame) {
@@ -244,10 +266,9 @@ void SimulatedReplicas::send(Replica& from, net::ReplicaId to_id, const std::str
     return;
   }
   for (const Transit transit : draw_transits(1)) {
-    auto arrive = [this, &from, cluster = from.cluster, known = from.known, to, frame] {
+    auto arrive = [this, &from, cluster = from.cluster, sent = announce(from, *to), to, frame] {
       if (to->cluster != cluster) return receive_foreign(from, *to, frame);
-      if (!admit(from, known, *to)) return;
-      if (opens_connection(from, *to)) to->core->introduce(from.id, from.url);
+      if (!admit(from, sent, *to)) return;
       if (to->core->receive(from.id, frame)) return;
       findings().fail(now(), Guarantee::driver_contract, from.name + " sent a malformed frame.");
     };

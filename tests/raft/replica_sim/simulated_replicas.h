@@ -58,6 +58,8 @@ class SimulatedReplicas final : public member_sim::Environment {
 
   /// Called after each turn of a replica, with its members before that turn.
   std::function<void(Replica&, const net::Members& before)> turn_ended;
+  /// Whether each connection has a certificate, which names the host of its dialer.
+  bool authenticates = false;
 
   /// Starts a replica that waits to be added.
   Replica& join(net::ReplicaId id, std::uint64_t cluster = first_cluster) {
@@ -91,6 +93,10 @@ class SimulatedReplicas final : public member_sim::Environment {
   void tick(Machine& machine) override;
   void disk_completed(Machine& machine, const storage::DiskCompletion& completion) override;
   void take_turn(Machine& machine) override;
+  coordination::Announcement announcement_for(Machine& from, const Machine& to) override;
+  std::expected<void, std::string> check_peer(Machine& from, const member_sim::Handshake& sent,
+                                              Machine& to) override;
+  void rejected_by(Machine& machine, const Machine& peer, const std::string& reason) override;
   void end_turn(Replica& replica, const net::ReplicaCore::Outputs& out);
   void update_connections(Replica& replica);
   void send(Replica& from, net::ReplicaId to_id, const std::string& frame);
