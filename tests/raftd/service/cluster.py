@@ -13,6 +13,7 @@ import socket
 import subprocess
 import tempfile
 import time
+from pathlib import Path
 
 PATIENCE = 15  # seconds; what takes longer is broken
 RESERVED = contextlib.ExitStack()
@@ -89,6 +90,10 @@ class Member:
         code = self.process.wait(PATIENCE)
         self.process = None
         return code
+
+    def directory(self):
+        """Its default data directory."""
+        return Path(self.folder, self.name + ".raft")
 
     def log_file(self):
         """Where its lines are."""

@@ -25,10 +25,6 @@ FIRST, SECOND = "0000000000000001.wal", "0000000000000002.wal"
 QUICK = ("--heartbeat-interval", "10", "--election-timeout", "100")
 
 
-def directory_of(member: Member) -> Path:
-    return Path(member.folder, member.name + ".raft")
-
-
 def contents(directory: Path) -> dict[Path, tuple[int, int]]:
     """Any write changes a file's time. Reading every segment in full would take too long."""
     def first_bytes(path: Path) -> bytes:
@@ -69,7 +65,7 @@ def start(member: Member, *options: str) -> None:
 class Checks(unittest.TestCase):
     def assert_rejected(self, member: Member, message: str) -> None:
         """Startup and `wal verify` print the same error, and neither changes anything."""
-        before = contents(directory_of(member))
+        before = contents(member.directory())
         verified = verify(member)
         self.assertEqual(verified.returncode, 1, verified.stdout + verified.stderr)
         self.assertIn(message, verified.stdout)
@@ -82,7 +78,7 @@ class Checks(unittest.TestCase):
         for line in verified.stdout.removeprefix("NOT SOUND: ").splitlines():
             self.assertIn(line, member.log()[member.before:])
         self.assertNotIn(r"\x0a", member.log()[member.before:])
-        self.assertEqual(contents(directory_of(member)), before)
+        self.assertEqual(contents(member.directory()), before)
 
 
 class OneMember(Checks):
@@ -94,7 +90,7 @@ class OneMember(Checks):
     def setUpClass(cls) -> None:
         cluster = begun_for(cls, RAFTD, *QUICK, "--snapshot-count", "15", size=1)
         (cls.member,) = cluster.members
-        cls.directory = directory_of(cls.member)
+        cls.directory = cls.member.directory()
         cls.old, cls.good = Path(cluster.folder, "old"), Path(cluster.folder, "good")
         put(cls.member, 65, "large", "x" * (1 << 20))
         cls.member.stop()
@@ -200,7 +196,7 @@ class OneMember(Checks):
 class NewBeginnings(Checks):
     def setUp(self) -> None:
         (self.member,) = begun_for(self, RAFTD, *QUICK, size=1).members
-        self.directory = directory_of(self.member)
+        self.directory = self.member.directory()
         put(self.member, 3, "key")
 
     def test_a_backup_replaces_a_damaged_cluster_of_one(self) -> None:
@@ -254,7 +250,7 @@ class Crashes(unittest.TestCase):
         self.addCleanup(cluster.stop, signal.SIGKILL)
         (self.member,) = cluster.members
         self.machine = FaultyMachine(self.member)
-        self.directory = directory_of(self.member)
+        self.directory = self.member.directory()
 
     def run_until_killed(self, options: tuple[str, ...]) -> bool:
         member = self.member
@@ -306,7 +302,7 @@ class ThreeMembers(Checks):
         behind.stop()
         put(leader, 100, "key")
         cluster.stop(signal.SIGKILL)
-        for segment in directory_of(damaged).glob("log/*.wal"):
+        for segment in damaged.directory().glob("log/*.wal"):
             segment.unlink()
         behind.start()
         self.assert_rejected(damaged, f"{FIRST}: this segment is missing")
@@ -317,7 +313,7 @@ class ThreeMembers(Checks):
         # The remedy: remove the member, and add it again with an empty directory.
         insist(lambda: cluster.etcdctl("member", "remove", cluster.list()[damaged.name][0]))
         cluster.members.remove(damaged)
-        shutil.rmtree(directory_of(damaged))
+        shutil.rmtree(damaged.directory())
         replacement = cluster.add(damaged.name)
         start(replacement)
         self.assertEqual(count_keys(replacement), 100)
@@ -328,13 +324,44 @@ class ThreeMembers(Checks):
     def test_an_older_list_of_incarnations_is_rejected(self) -> None:
         cluster = begun_for(self, RAFTD, size=1)
         (member,) = cluster.members
-        file = directory_of(member) / "incarnations"
+        file = member.directory() / "incarnations"
         old = file.read_bytes()
         start(cluster.add("b"))
         self.assertEqual(count_keys(cluster.members[1]), 0)
         cluster.stop(signal.SIGKILL)
         file.write_bytes(old)
         self.assert_rejected(member, "incarnations: this file is older than 'inventory'")
+
+    def test_a_damaged_record_of_starts_is_rejected(self) -> None:
+        cluster = begun_for(self, RAFTD)
+        member = cluster.members[0]
+        file = member.directory() / "starts"
+        cluster.catch_up()
+        member.stop()
+        old = file.read_bytes()
+        start(member)
+        insist(lambda: put(member, 1, "key"))
+        member.stop()
+        good = file.read_bytes()
+        for data in (b"", good[:-1], good[:-1] + bytes([good[-1] ^ 1])):
+            file.write_bytes(data)
+            self.assert_rejected(member, "'starts' is corrupt")
+
+        # Release 0.9 leaves this file missing or behind, so only a peer can tell.
+        for damage in (file.unlink, lambda: file.write_bytes(old)):
+            damage()
+            member.start()
+            self.assertEqual(member.ended(), 2)
+            self.assertIn("is an old copy", member.log()[member.before:])
+        file.write_bytes(good)
+        start(member)
+        self.assertEqual(count_keys(member), 1)
+
+        member.stop()
+        shutil.rmtree(member.directory())
+        member.directory().mkdir()
+        file.write_bytes(good)
+        self.assert_rejected(member, "identity: this file is missing")
 
 
 if __name__ == "__main__":

@@ -7,6 +7,9 @@ import struct
 from cluster import PATIENCE
 
 MAGIC = b"RAFTPEER"
+VERSION = 2  # release 0.9's
+# It has no incarnation numbers, so it conflicts with no data directory.
+EMPTY_ANNOUNCEMENT = b"\xff" + bytes(4)
 REQUEST_VOTE_REPLY = 1
 MEMBERSHIP_QUERY, MEMBERSHIP_NEWS = 6, 7
 
@@ -25,9 +28,13 @@ def crc32c(data):
 
 
 def introduction(member, slot, url):
-    """Incarnation 0 skips the check for a lost data directory."""
     entry = framed(b"test") + struct.pack("<I", 1) + framed(url.encode()) + bytes(4 + 4 + 8 + 1)
     return struct.pack("<BQQ", 0, slot, member) + entry + bytes(8)
+
+
+def hello(ids, payload, versions=(VERSION, VERSION)):
+    """`ids` are those of the cluster, the sender and the receiver."""
+    return MAGIC + struct.pack("<IIQQQQ", *versions, *ids, 1) + payload
 
 
 def tls_context(certificate, key):
@@ -38,20 +45,20 @@ def tls_context(certificate, key):
 
 
 class PeerConnection:
-    """Sends a hello. `rejection` is the listener's reason, or None if it accepted."""
+    """Does the handshake. `rejection` is the listener's reason, or None if it accepted."""
 
-    def __init__(self, url, ids, payload, tls=None, versions=(1, 1)):
-        """`ids` are those of the cluster, the sender and the receiver."""
+    def __init__(self, url, ids, payload, tls=None, versions=(VERSION, VERSION),
+                 announcement=EMPTY_ANNOUNCEMENT):
         host, port = url.split("//")[1].rsplit(":", 1)
         self.ids = ids
         self.socket = socket.create_connection((host.strip("[]"), int(port)), timeout=PATIENCE)
         if tls:
             self.socket = tls.wrap_socket(self.socket)
         self.input = self.socket.makefile("rb")
-        self.send(MAGIC + struct.pack("<IIQQQQ", *versions, *ids, 1) + payload)
-        reply = self.receive()
-        assert reply.startswith(MAGIC), reply
-        self.rejection = reply[20:].decode() if reply[8:12] == bytes(4) else None
+        version, reason = self.exchange(hello(ids, payload, versions))
+        if version >= 2:
+            version, reason = self.exchange(announcement)
+        self.rejection = None if version else reason
 
     def __enter__(self):
         return self
@@ -72,6 +79,13 @@ class PeerConnection:
         except (ConnectionError, ssl.SSLError):
             pass
         return None
+
+    def exchange(self, payload):
+        """Sends a frame of the handshake, and returns the reply's version and reason."""
+        self.send(payload)
+        reply = self.receive()
+        assert reply.startswith(MAGIC), reply
+        return int.from_bytes(reply[8:12], "little"), reply[20:].decode()
 
     def announce_term(self, term, from_slot, to_slot):
         """Sends a Raft message. A member that accepts it adopts the term."""

@@ -9,6 +9,7 @@ import contextlib
 import json
 import os
 import random
+import shutil
 import signal
 import socket
 import struct
@@ -74,16 +75,23 @@ class Handshake(PeerPort):
     def test_a_rejection_states_its_reason(self):
         url = self.start(self.cluster(1).members[0]).peer_url
         cluster, sender, receiver = self.ids
-        self.assertIsNone(self.connect(url, versions=(1, 9)).rejection)
+        self.assertIsNone(self.connect(url, versions=(1, 2)).rejection)
         for options, reason in (({"versions": (8, 9)}, "supports versions 8 to 9"),
                                 ({"ids": (cluster ^ 1, sender, receiver)}, "cluster ID mismatch"),
                                 ({"ids": (cluster, sender, receiver ^ 1)}, "another member"),
                                 ({"ids": (cluster, 2, receiver)}, "malformed"),
                                 ({"payload": introduction(1, 65, url)}, "malformed"),
                                 ({"payload": introduction(1, 257, url)}, "malformed"),
-                                ({"payload": b""}, "malformed")):
+                                ({"payload": b""}, "malformed"),
+                                ({"announcement": b"\xffshort"}, "malformed"),
+                                ({"versions": (2, 9)}, "malformed")):  # version 3 has more fields
             with self.subTest(options):
                 self.assertIn(reason, self.connect(url, **options).rejection)
+
+    def test_a_peer_of_release_0_8_is_told_how_to_upgrade(self):
+        url = self.start(self.cluster(1).members[0]).peer_url
+        self.assertIn("upgrade this member to 0.9 first",
+                      self.connect(url, versions=(1, 1)).rejection)
 
     def test_a_bad_frame_closes_its_connection_and_is_logged_once(self):
         member = self.start(self.cluster(1).members[0])
@@ -183,31 +191,34 @@ class Incarnations(PeerPort):
             spare.rename(used)
         aside.rename(spare)
 
+    def run_command(self, cluster, members, *words):
+        """Starts these members, and runs etcdctl at the first."""
+        for member in members:
+            self.start(member)
+        return insist(lambda: cluster.etcdctl(*words, at=members[0]))
+
     def test_two_histories_keep_their_logs_and_reject_each_other(self):
         cluster = self.cluster(3)
         a, b, c = cluster.members
 
-        def run(members, *words):
-            for member in members:
-                self.start(member)
-            return insist(lambda: cluster.etcdctl(*words, at=members[0]))
+        self.run_command(cluster, [a, b, c], "put", "history", "first")
+        cluster.stop()
+        for member in cluster.members:
+            self.swap_directory(member)
+        self.run_command(cluster, [a, b, c], "put", "history", "second")
+        cluster.stop()
 
-        run([a, b], "put", "history", "first")
+        self.swap_directory(a)
+        cluster.start()
+        for member in cluster.members:
+            member.wait_until_it_says("another history")
+        self.assertEqual(cluster.stop(), [0, 0, 0])
+
+        read = "get", "history", "--print-value-only"
+        self.assertEqual(self.run_command(cluster, [c, b], *read), "second")
         cluster.stop()
         self.swap_directory(b)
-        run([c, b], "put", "history", "second")  # c has met no member, so it cannot know
-
-        a.start()
-        self.assertEqual(b.ended(), 2)
-        self.assertRegex(b.log(), "has already been bootstrapped.*stop and replace a")
-        for member in (a, c):
-            member.wait_until_it_says("another history, in which b ran with another data directory")
-        cluster.stop()
-
-        self.assertEqual(run([c, b], "get", "history", "--print-value-only"), "second")
-        cluster.stop()
-        self.swap_directory(b)
-        self.assertEqual(run([a, b], "get", "history", "--print-value-only"), "first")
+        self.assertEqual(self.run_command(cluster, [a, b], *read), "first")
 
     def test_a_rejected_member_acknowledges_no_write_while_it_stops(self):
         cluster = self.cluster(1)
@@ -229,15 +240,17 @@ class Incarnations(PeerPort):
     def test_a_member_knows_the_directories_that_its_peers_have_met(self):
         cluster = self.cluster(3)
         a, b, c = cluster.members
-        for first, second in ((a, b), (a, c)):
-            self.start(first)
-            self.start(second)
-            insist(lambda at=second: cluster.etcdctl("put", "key", "value", at=at))
+        self.run_command(cluster, [a, b, c], "put", "key", "value")
+        cluster.stop()
+        shutil.copytree(Path(cluster.folder, "b.raft"), Path(cluster.folder, "b.spare"))
+        for pair in ([b, a], [c, a]):  # only a meets b's second start
+            self.run_command(cluster, pair, "put", "key", "value")
             cluster.stop()
         self.swap_directory(b)
         self.start(c)
         b.start()
         self.assertEqual(b.ended(), 2)
+        self.assertIn("old copy: c has met this member", b.log())
 
 
 if __name__ == "__main__":
