@@ -11,8 +11,8 @@ struct ssl_ctx_st;  // OpenSSL's SSL_CTX
 
 namespace raft::net {
 
-/// Paths of PEM files for mutual TLS. Every certificate that `trusted_ca` signed is accepted as a
-/// replica's, so use a CA that signs nothing else.
+/// Paths of PEM files for mutual TLS. A peer's certificate must be from `trusted_ca` and name a
+/// member's host. Its holder can pose as any member, so use a CA that signs nothing else.
 /// A Replica reloads the files when they change, and warns before a certificate expires.
 struct TlsCertificates {
   std::string certificate = {};  ///< names this replica's host as a subject alternative name

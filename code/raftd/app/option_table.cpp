@@ -44,8 +44,8 @@ OptionTable member_rows(Config& c) {
 OptionTable clustering_rows(Config& c) {
   return {
       {"initial-cluster", members(c.initial_cluster),
-       "Names and peer URLs of all members. Used only at the first start", Naming::etcd,
-       "this member alone"},
+       "Names and peer URLs of all members. A new cluster forms once all of them have connected",
+       Naming::etcd, "this member alone"},
       {"initial-advertise-peer-urls", urls(c.initial_advertise_peer_urls),
        "Peer URLs of this member if --initial-cluster is not set", Naming::etcd,
        "--listen-peer-urls"},
