@@ -1,5 +1,5 @@
 /// @file
-/// The rules of coordination/incarnations.h. tests/raft/replica_sim/ runs them in clusters.
+/// The rules of coordination/incarnations.h. admission_test.cpp has the verdicts that follow.
 
 #include "raft/coordination/incarnations.h"
 
@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <initializer_list>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -18,7 +19,6 @@ namespace raft::net::incarnations_test {
 namespace {
 
 using coordination::Incarnations;
-using Kind = Incarnations::Conflict::Kind;
 
 // ID 0 is the origin, and IDs that are equal modulo 64 share a slot.
 Incarnations::Member member(std::uint64_t id) {
@@ -32,37 +32,27 @@ Incarnations numbers(std::initializer_list<std::pair<std::uint64_t, std::uint64_
   return known;
 }
 
-// Why server 1 rejects server 2, and over whose number.
-std::optional<std::pair<Kind, std::uint64_t>> conflict(const Incarnations& ours,
-                                                       const Incarnations& theirs) {
-  const auto merged = ours.merge(member(1), member(2), theirs);
-  if (merged) return std::nullopt;
-  return std::pair(merged.error().kind, merged.error().member.id);
+Incarnations merged(Incarnations ours, const Incarnations& theirs,
+                    Incarnations::Member self = member(1)) {
+  ours.merge(theirs, self);
+  return ours;
 }
 
-TEST(Incarnations, include_those_of_an_accepted_peer) {
-  EXPECT_EQ(numbers({{1, 10}}).merge(member(1), member(2), numbers({{0, 5}, {2, 20}, {3, 30}})),
+TEST(Incarnations, add_a_peers_numbers_and_replace_none) {
+  EXPECT_EQ(merged(numbers({{1, 10}, {3, 30}}), numbers({{0, 5}, {2, 20}, {3, 31}})),
             numbers({{0, 5}, {1, 10}, {2, 20}, {3, 30}}));
 }
 
-TEST(Incarnations, stop_the_one_server_whose_directory_differs) {
-  EXPECT_EQ(conflict(numbers({{1, 10}, {2, 20}}), numbers({{2, 21}})),
-            std::pair(Kind::peer_replaced, std::uint64_t{2}));
-  EXPECT_EQ(conflict(numbers({{0, 5}, {1, 11}}), numbers({{1, 10}, {2, 20}})),
-            std::pair(Kind::self_replaced, std::uint64_t{1}));
-  // The survivor of a recovery starts in an empty directory, and founds a cluster alone.
-  EXPECT_EQ(conflict(numbers({{0, 5}, {1, 11}}), numbers({{0, 6}, {1, 10}, {2, 20}})),
-            std::pair(Kind::self_replaced, std::uint64_t{1}));
+TEST(Incarnations, differ_only_in_numbers_that_both_have) {
+  const Incarnations ours = numbers({{0, 5}, {1, 10}, {2, 20}, {3, 30}});
+  EXPECT_EQ(ours.differences(numbers({{0, 6}, {1, 10}, {2, 21}, {4, 40}, {67, 31}})),
+            (std::set{member(0), member(2)}));
 }
 
-TEST(Incarnations, stop_neither_side_of_two_histories) {
-  EXPECT_EQ(conflict(numbers({{1, 10}, {3, 30}}), numbers({{2, 20}, {3, 31}})),
-            std::pair(Kind::two_histories, std::uint64_t{3}));
-  // A forgotten machine of an earlier cluster returns.
-  EXPECT_EQ(conflict(numbers({{1, 10}, {2, 20}}), numbers({{1, 11}, {2, 21}})),
-            std::pair(Kind::two_histories, std::uint64_t{1}));
-  EXPECT_EQ(conflict(numbers({{0, 5}, {1, 10}}), numbers({{0, 6}, {2, 20}})),
-            std::pair(Kind::two_histories, std::uint64_t{0}));
+TEST(Incarnations, share_no_number_through_the_origin_alone) {
+  const Incarnations ours = numbers({{0, 5}, {1, 10}, {2, 20}});
+  EXPECT_FALSE(ours.shares_a_number(numbers({{0, 5}, {1, 11}, {3, 20}})));
+  EXPECT_TRUE(ours.shares_a_number(numbers({{1, 11}, {2, 20}})));
 }
 
 TEST(Incarnations, keep_the_founders_and_fit_in_a_handshake_after_any_number_of_members) {
@@ -70,7 +60,7 @@ TEST(Incarnations, keep_the_founders_and_fit_in_a_handshake_after_any_number_of_
   const Incarnations::Member self = member(70);
   Incarnations known = numbers({{0, 5}, {self.id, self.id}});
   for (std::uint64_t id = 1; id <= last; ++id) {
-    const Incarnations next = known.merge(self, member(id), numbers({{id, id}})).value();
+    const Incarnations next = merged(known, numbers({{id, id}}), self);
     ASSERT_TRUE(next.includes(known));
     ASSERT_FALSE(id > self.id && known.includes(next));
     known = next;
@@ -92,10 +82,10 @@ TEST(Incarnations, do_not_depend_on_the_order_of_arrival) {
     for (int i = 0; i < 40; ++i) {
       const std::uint64_t id = 2 + (ServerId::highest * random.between(0, 30));
       all.set(member(id), id);
-      one_by_one = one_by_one.merge(member(1), member(id), numbers({{id, id}})).value();
+      one_by_one = merged(one_by_one, numbers({{id, id}}));
     }
-    EXPECT_EQ(Incarnations{}.merge(member(1), member(2), all), one_by_one);
-    EXPECT_EQ(one_by_one.merge(member(1), member(2), all), one_by_one);
+    EXPECT_EQ(merged({}, all), one_by_one);
+    EXPECT_EQ(merged(one_by_one, all), one_by_one);
   }
 }
 

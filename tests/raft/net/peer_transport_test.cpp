@@ -93,6 +93,7 @@ class Transport : public testing::Test {
         },
         [&](const Inbound&, std::string_view frame) { peer.frames.emplace_back(frame); },
         [&](const Inbound&, const Failure& why) { peer.inbound_failures.push_back(why); },
+        [&](std::uint64_t, std::uint32_t) { return peer.announcement; },
         [&](std::uint64_t, std::uint32_t) { ++peer.connects; },
         [&](std::uint64_t, std::string_view frame) { peer.replies.emplace_back(frame); },
         [&](std::uint64_t, const Failure& why) { peer.outbound_failures.push_back(why); }};

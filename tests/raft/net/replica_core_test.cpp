@@ -7,195 +7,19 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <map>
 #include <optional>
-#include <set>
-#include <sstream>
 #include <string>
-#include <vector>
 
-#include "raft/core/random.h"
-#include "raft/net/replica_membership.h"
+#include "raft/net/replica_cluster.h"
 #include "raft/storage/simulated_disk.h"
 
 namespace raft::net::replica_core_test {
 namespace {
 
+using namespace replica_cluster;
+using replica_cluster::remove;
 using testing::HasSubstr;
 using enum Request::Kind;
-
-// Records its commands. Both apply() and query() return their number.
-struct Journal : StateMachine {
-  std::vector<std::string> commands;
-  bool can_restore = true;
-
-  std::string apply(std::string_view command) override {
-    commands.emplace_back(command);
-    return std::to_string(commands.size());
-  }
-  std::string query(std::string_view) const override { return std::to_string(commands.size()); }
-  std::string snapshot() const override {
-    std::string bytes;
-    for (const std::string& command : commands) bytes += command + "\n";
-    return bytes;
-  }
-  bool restore(std::string_view bytes) override {
-    commands.clear();
-    std::istringstream lines{std::string(bytes)};
-    for (std::string line; std::getline(lines, line);) commands.push_back(line);
-    return can_restore;
-  }
-};
-
-std::string address_of(ReplicaId id) { return "replica-" + std::to_string(id) + ":1"; }
-
-class Cluster {
- public:
-  struct Process {
-    storage::SimulatedDisk disk;
-    Journal journal;
-    std::optional<ReplicaCore> core;
-    Routes peers;
-    coordination::DirectoryRecords records;
-    std::string address;
-    std::vector<std::string> logged;
-    std::map<RequestId, std::size_t> calls;
-  };
-
-  Cluster() {
-    for (const ReplicaId id : {1U, 2U, 3U}) start(id);
-  }
-
-  void start(ReplicaId id) {
-    Process& process = processes[id];
-    process.journal = {};
-    if (process.address.empty()) process.address = address_of(id);
-    if (process.records.numbers.empty()) process.records.numbers.set(member_of(id), random.next());
-    const auto store = [&process](const coordination::DirectoryRecords& records) {
-      process.records = records;
-      return std::expected<void, std::string>();
-    };
-    const Members founders{{1, address_of(1)}, {2, address_of(2)}, {3, address_of(3)}};
-    const ReplicaCore::Settings settings{
-        .log = {.owner = {1, id}, .segment_size = 4096, .salt = random.next()},
-        .initial = id <= 3 ? *to_configuration(founders) : Configuration{},
-        .timing = {10, 20, 2},
-        .request_timeout = 100,
-        .membership_timeout = 300,
-        .entries_per_snapshot = 8,
-        .entries_kept = 2,
-        .address = process.address,
-        .directory = "the directory",
-        .admission = {process.records, static_cast<std::uint32_t>(random.next()), store}};
-    process.core.emplace(ReplicaCore::start(settings, process.journal, process.disk).value());
-  }
-
-  void crash(ReplicaId id) {
-    Process& process = processes.at(id);
-    process.core.reset();
-    process.peers.clear();
-    process.disk.crash(random);
-    for (const auto& [request, call] : std::exchange(process.calls, {})) {
-      calls[call] = std::unexpected(Error{Error::Kind::unknown, "crashed"});
-    }
-  }
-
-  std::size_t submit(ReplicaId at, const Request& request) {
-    Process& process = processes.at(at);
-    process.calls[process.core->submit(request)] = calls.size();
-    calls.emplace_back();
-    return calls.size() - 1;
-  }
-  Result wait(std::size_t call) {
-    for (int i = 0; i < 400 && !calls[call]; ++i) run(1);
-    return calls[call].value();
-  }
-  Result call(ReplicaId at, const Request& request) { return wait(submit(at, request)); }
-
-  void run(int ticks) {
-    for (int i = 0; i < ticks; ++i) {
-      for (const Packet& packet : std::exchange(packets_, {})) deliver(packet);
-      for (auto& [id, process] : processes) {
-        if (process.core) step(id, process);
-      }
-    }
-  }
-
-  ReplicaId leader() {
-    EXPECT_TRUE(call(1, {read}));
-    return processes.at(1).core->status().leader.value();
-  }
-
-  Random random{1};
-  std::map<ReplicaId, Process> processes;
-  std::vector<std::optional<Result>> calls;
-  std::set<ReplicaId> isolated;  // unnoticed by the transport
-  ReplicaId hung_disk = 0;
-  bool authenticates = false;
-  bool handshakes = true;  // otherwise frames arrive on old connections
-
- private:
-  struct Packet {
-    ReplicaCore::Peer sender;
-    ReplicaId to;
-    std::string frame;  // empty: only the handshake
-  };
-
-  bool running(ReplicaId id) const { return processes.contains(id) && processes.at(id).core; }
-  bool reaches(const Process& from, ReplicaId to) const {
-    return running(to) && from.peers.contains(to) &&
-           std::ranges::contains(from.peers.at(to), processes.at(to).address);
-  }
-
-  void deliver(const Packet& packet) {
-    if (isolated.contains(packet.sender.id) || isolated.contains(packet.to) ||
-        !running(packet.to)) {
-      return;
-    }
-    ReplicaCore& core = *processes.at(packet.to).core;
-    if (handshakes && !core.admit(packet.sender)) return;
-    EXPECT_TRUE(packet.frame.empty() || core.receive(packet.sender.id, packet.frame));
-  }
-
-  void step(ReplicaId id, Process& process) {
-    ReplicaCore& core = *process.core;
-    for (const auto& [peer, addresses] : process.peers) {
-      reaches(process, peer) ? core.connected(peer, coordination::starts_version)
-                             : core.disconnected(peer);
-    }
-    if (id != hung_disk) {
-      while (const auto completion = process.disk.perform_next()) core.completed(*completion);
-    }
-    core.tick();
-    ReplicaCore::Outputs out = core.proceed();
-    if (out.peers) process.peers = *out.peers;
-    process.disk.ask(out.disk);
-    process.logged.append_range(out.log);
-    for (const auto& [peer, addresses] : process.peers) out.frames.emplace_back(peer, "");
-    for (auto& [to, frame] : out.frames) {
-      if (!reaches(process, to)) continue;
-      ReplicaCore::Peer sender{id, process.address, core.announcement_for(to)};
-      if (authenticates)
-        sender.certificate_names = {{sender.address.substr(0, sender.address.find(':'))}};
-      packets_.push_back({std::move(sender), to, std::move(frame)});
-    }
-    for (const auto& [request, result] : out.results) {
-      calls[process.calls.at(request)] = result;
-      process.calls.erase(request);
-    }
-  }
-
-  std::vector<Packet> packets_;
-};
-
-Request command(std::string bytes) { return {.kind = propose, .bytes = std::move(bytes)}; }
-Request add(ReplicaId id) { return {add_member, id, address_of(id)}; }
-Request remove(ReplicaId id) { return {remove_member, id}; }
-
-std::string rejection(const Result& result) {
-  if (result) return "applied";
-  return result.error().kind == Error::Kind::rejected ? result.error().message : "unknown";
-}
 
 TEST(ReplicaCore, serves_requests_at_any_replica_and_waits_for_the_first_election) {
   Cluster cluster;

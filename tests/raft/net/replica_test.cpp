@@ -10,74 +10,24 @@
 #include <filesystem>
 #include <fstream>
 #include <future>
-#include <map>
 #include <memory>
 #include <string>
 #include <thread>
 #include <type_traits>
+#include <vector>
 
 #include "raft/net/fixtures.h"
-#include "raft/net/peer_transport.h"
 #include "raft/net/replica_directory.h"
+#include "raft/net/replica_fixture.h"
 
 namespace raft::net::replica_test {
 namespace {
 
 using namespace std::chrono_literals;
+using fixtures::free_addresses;
+using fixtures::Register;
+using fixtures::Replicas;
 using testing::HasSubstr;
-
-// Holds the last command, so a retry is harmless.
-class Register : public StateMachine {
-  std::string apply(std::string_view command) override { return value_ = command; }
-  std::string query(std::string_view) const override { return value_; }
-  std::string snapshot() const override { return value_; }
-  bool restore(std::string_view bytes) override { return value_ = bytes, true; }
-
-  std::string value_;
-};
-
-Members free_addresses(ReplicaId count) {
-  EventLoop loop;
-  PeerTransport transport(loop, {}, {});
-  Members members;
-  for (ReplicaId id = 1; id <= count; ++id) {
-    members[id] = "127.0.0.1:" + std::to_string(transport.listen("127.0.0.1:0").value());
-  }
-  return members;
-}
-
-class Replicas : public testing::Test {
- protected:
-  ReplicaOptions options(ReplicaId id, ReplicaId founders) {
-    return {.id = id,
-            .members = {addresses.begin(), addresses.upper_bound(std::max(id, founders))},
-            .directory = directory / std::to_string(id),
-            .join = id > founders,
-            .heartbeat_interval = 20ms,
-            .election_timeout = 200ms,
-            .request_timeout = 30s,
-            .entries_per_snapshot = 4,
-            .log = {}};
-  }
-  Replica& start(const ReplicaOptions& given) {
-    replicas.erase(given.id);
-    machines[given.id] = {};
-    return *(replicas[given.id] = Replica::start(given, machines[given.id]).value());
-  }
-  static std::string start_error(const ReplicaOptions& given) {
-    Register machine;
-    const auto replica = Replica::start(given, machine);
-    return replica ? "started" : replica.error();
-  }
-  static bool write(Replica& replica, const std::string& value) {
-    return fixtures::eventually([&] { return replica.propose(value) == value; });
-  }
-
-  fixtures::TemporaryDirectory directory;
-  Members addresses = free_addresses(3);
-  std::map<ReplicaId, Register> machines;
-  std::map<ReplicaId, std::unique_ptr<Replica>> replicas;
-};
 
 TEST_F(Replicas, grow_and_shrink_over_tls) {
   const auto certificate = fixtures::make_certificate(directory / "tls", "IP:127.0.0.1");
@@ -228,35 +178,39 @@ TEST_F(Replicas, stop_if_a_peer_has_met_them_with_another_directory) {
   EXPECT_EQ(start(options(2, 3)).read(""), "acknowledged");
 }
 
-TEST_F(Replicas, keep_both_histories_if_no_running_peer_could_know) {
-  start(options(1, 3));
-  ASSERT_TRUE(write(start(options(2, 3)), "first history"));
-  replicas.clear();
-  ReplicaOptions wrong = options(2, 3);
-  wrong.directory = directory / "elsewhere";
-  start(wrong);
-  ASSERT_TRUE(write(start(options(3, 3)), "second history"));
-
-  std::atomic<bool> explained = false;
-  ReplicaOptions intact = options(1, 3);
-  intact.log = [&](std::string_view line) {
-    if (line.contains("replica 3: it has another history, in which replica 2")) explained = true;
+TEST_F(Replicas, keep_both_histories_if_all_founders_have_started_over) {
+  const auto rebuilt = [&](ReplicaId id) {
+    ReplicaOptions elsewhere = options(id, 3);
+    elsewhere.directory += "-rebuilt";
+    return elsewhere;
   };
-  start(intact);
-  EXPECT_TRUE(fixtures::eventually([&] { return explained && replicas[2]->status().stopped; }));
+  for (const ReplicaId id : {1U, 2U, 3U}) start(options(id, 3));
+  for (const ReplicaId id : {1U, 2U, 3U}) ASSERT_TRUE(write(*replicas[id], "first history"));
+  replicas.clear();
+  for (const ReplicaId id : {1U, 2U, 3U}) start(rebuilt(id));
+  for (const ReplicaId id : {1U, 2U, 3U}) ASSERT_TRUE(write(*replicas[id], "second history"));
+
+  const auto explained = std::make_shared<std::atomic<bool>>(false);
+  ReplicaOptions forgotten = options(1, 3);
+  forgotten.log = [explained](std::string_view line) {
+    if (line.contains("replica 3: it has another history, in which replica 1")) *explained = true;
+  };
+  start(forgotten);
+  EXPECT_TRUE(fixtures::eventually([&] { return explained->load(); }));
+  EXPECT_EQ(replicas[3]->read(""), "second history");
+  for (const auto& [id, replica] : replicas) EXPECT_EQ(replica->status().stopped, std::nullopt);
   replicas.clear();
 
-  start(wrong);
-  EXPECT_EQ(start(options(3, 3)).read(""), "second history");
-  replicas.clear();
   start(options(2, 3));
   EXPECT_EQ(start(options(1, 3)).read(""), "first history");
 }
 
 TEST_F(Replicas, accept_a_late_first_start_and_a_move) {
   start(options(1, 3));
-  ASSERT_TRUE(write(start(options(2, 3)), "early"));
-  EXPECT_EQ(start(options(3, 3)).read(""), "early");
+  start(options(2, 3));
+  ASSERT_TRUE(fixtures::eventually(
+      [&] { return replicas[1]->status().waiting_for == std::vector<ReplicaId>{3}; }));
+  ASSERT_TRUE(write(start(options(3, 3)), "early"));
 
   ReplicaOptions moved = options(2, 3);
   moved.members[2] = free_addresses(1)[1];
