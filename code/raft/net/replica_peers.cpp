@@ -34,7 +34,9 @@ bool ReplicaCore::Impl::is_member_certificate(const std::vector<std::string>& na
   if (names_a_host(names, to_members(committed.roster, committed.voters))) return true;
   // Until a new replica has found itself in the log, it knows no member.
   if (!stored_address()) return names_a_host(names, {{peer.id, peer.address}});
-  return !knows_leader() && reported_members_.vouch_for(names, committed);
+  // Each announcement is checked again, also before the leader's address has reached our log.
+  const bool may_lag = !knows_leader() || node().log.last().term < term();
+  return may_lag && reported_members_.vouch_for(names, committed);
 }
 
 // Includes the replicas that are about to be added or moved.
