@@ -5,7 +5,6 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
-#include <openssl/x509v3.h>
 #include <sys/stat.h>
 
 #include <filesystem>
@@ -14,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/net/certificate_authority.h"
 #include "raft/net/fixtures.h"
 #include "raft/net/peer_transport.h"
 #include "raft/net/replica.h"
@@ -23,6 +23,8 @@ namespace raft::net::tls_reloader_test {
 namespace {
 
 using namespace std::chrono_literals;
+using fixtures::Identity;
+using fixtures::issue;
 using std::chrono::days;
 using testing::AllOf;
 using testing::ElementsAre;
@@ -31,50 +33,6 @@ using testing::IsEmpty;
 using Time = TlsReloader::Time;
 
 constexpr Time new_year = std::chrono::sys_days(std::chrono::year(2030) / 1 / 1);
-
-template <class Write>
-std::string to_pem(Write write) {
-  const std::unique_ptr<BIO, decltype(&BIO_free)> out(BIO_new(BIO_s_mem()), BIO_free);
-  write(out.get());
-  char* bytes = nullptr;
-  const auto size = static_cast<std::size_t>(BIO_get_mem_data(out.get(), &bytes));
-  return {bytes, size};
-}
-
-struct Identity {
-  std::string certificate;
-  std::string key;
-};
-
-// It can serve as a CA, and as the certificate of 127.0.0.1. Without an issuer, it signs itself.
-Identity issue(const std::string& name, Time from, Time until, const Identity* issuer = nullptr) {
-  const KeyPointer key(EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519"), EVP_PKEY_free);
-  const X509Pointer certificate(X509_new(), X509_free);
-  X509* const raw = certificate.get();
-  X509_set_version(raw, X509_VERSION_3);
-  ASN1_TIME_set(X509_getm_notBefore(raw), from.time_since_epoch().count());
-  ASN1_TIME_set(X509_getm_notAfter(raw), until.time_since_epoch().count());
-  X509_NAME_add_entry_by_txt(X509_get_subject_name(raw), "CN", MBSTRING_ASC,
-                             reinterpret_cast<const unsigned char*>(name.c_str()), -1, -1, 0);
-  X509_set_pubkey(raw, key.get());
-  for (const auto& [nid, value] : {std::pair(NID_subject_alt_name, "IP:127.0.0.1"),
-                                   std::pair(NID_basic_constraints, "CA:TRUE")}) {
-    X509_EXTENSION* const extension = X509V3_EXT_conf_nid(nullptr, nullptr, nid, value);
-    X509_add_ext(raw, extension, -1);
-    X509_EXTENSION_free(extension);
-  }
-  if (issuer == nullptr) {
-    X509_set_issuer_name(raw, X509_get_subject_name(raw));
-    X509_sign(raw, key.get(), nullptr);
-  } else {
-    X509_set_issuer_name(raw,
-                         X509_get_subject_name(parse_certificates(issuer->certificate)[0].get()));
-    X509_sign(raw, parse_private_key(issuer->key).get(), nullptr);
-  }
-  return {to_pem([&](BIO* out) { PEM_write_bio_X509(out, raw); }), to_pem([&](BIO* out) {
-            PEM_write_bio_PrivateKey(out, key.get(), nullptr, nullptr, 0, nullptr, nullptr);
-          })};
-}
 
 class TlsFiles : public testing::Test {
  protected:
