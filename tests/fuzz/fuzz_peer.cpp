@@ -1,6 +1,6 @@
-// Any bytes on a peer connection: framing, the handshake, the gRPC refusal, and the frames of
-// Replica and of raftd. Whatever decodes must encode to the same bytes, and a stream must give the
-// same result wherever it is split.
+// Any bytes on a peer connection: framing, the handshake, announcements, the gRPC refusal, and the
+// frames of Replica and of raftd. Whatever decodes must encode to the same bytes, and a stream must
+// give the same result wherever it is split.
 
 #include <cstddef>
 #include <cstdint>
@@ -9,11 +9,14 @@
 #include <variant>
 #include <vector>
 
+#include "raft/coordination/announcement.h"
+#include "raft/core/checksum.h"
 #include "raft/core/ensure.h"
 #include "raft/net/address.h"
 #include "raft/net/grpc_refusal.h"
 #include "raft/net/handshake.h"
 #include "raft/net/replica_message.h"
+#include "raft/storage/encoding.h"
 #include "raft/wire/framing.h"
 #include "raftd/member/peer_message.h"
 #include "raftd/peer/peer_protocol.h"
@@ -40,6 +43,32 @@ void check_handshake(std::string_view bytes) {
   ensure(!reply || net::encode(*reply) == bytes, "one encoding of a reply");
 }
 
+// Entries may come in any order, or twice, so only the second encoding is stable.
+void check_announcement(std::string_view bytes, std::uint32_t version) {
+  const auto read = coordination::decode_announcement(bytes, version);
+  if (!read) return;
+  const std::string again = encode(*read, version);
+  ensure(again.size() <= bytes.size() && coordination::decode_announcement(again, version) == read,
+         "an announcement that survives encoding");
+}
+
+// The fuzzer cannot guess a checksum, so it also gets bytes that start with valid ones.
+void check_announcements(std::string_view bytes) {
+  using coordination::numbers_version;
+  using coordination::starts_version;
+  check_announcement(bytes, numbers_version);
+  check_announcement(bytes, starts_version);
+
+  std::string numbers;
+  storage::Encoder(numbers).u32(crc32c(bytes));
+  check_announcement(numbers.append(bytes), numbers_version);
+
+  constexpr std::size_t bytes_after_numbers = 11;  // no starts and no removals
+  std::string starts = encode(coordination::Announcement{}, starts_version);
+  starts.resize(starts.size() - bytes_after_numbers);
+  check_announcement(starts.append(bytes), starts_version);
+}
+
 void check_raftd_frame(std::string_view bytes) {
   const auto response = service::decode_join_response(bytes);
   ensure(!response || service::encode_join_response(*response) == bytes,
@@ -61,6 +90,7 @@ void check_raftd_frame(std::string_view bytes) {
 void check_frame(std::string_view bytes) {
   check_handshake(bytes);
   check_greeting(bytes);
+  check_announcements(bytes);
   check_raftd_frame(bytes);
   if (const auto frame = net::decode_replica_frame(bytes)) {
     const auto encode = [](const auto& alternative) { return net::encode(alternative); };
