@@ -249,8 +249,8 @@ class BadInput(unittest.TestCase):
         self.still_serves()
 
     def test_a_directory_of_another_version_or_with_a_damaged_file_is_left_alone(self):
-        cluster = begun_for(self, RAFTD, size=1)
-        (member,) = cluster.members
+        cluster = begun_for(self, RAFTD, size=2)  # a member without peers records no starts
+        member = cluster.members[0]
         cluster.etcdctl("put", "kept", "1")
         member.stop()
 
@@ -259,7 +259,8 @@ class BadInput(unittest.TestCase):
                 os.pwrite(file.fileno(), bytes([file.read(9)[8] ^ 64]), 8)
         for name, words in (("log/0000000000000001.wal", "this program knows version"),
                             ("identity", "'identity' is corrupt"),
-                            ("incarnations", "'incarnations' is corrupt")):
+                            ("incarnations", "'incarnations' is corrupt"),
+                            ("starts", "'starts' is corrupt")):
             flip(name)
             member.start()
             self.assertEqual(member.ended(), 1)

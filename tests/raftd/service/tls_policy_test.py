@@ -11,7 +11,6 @@ import shutil
 import signal
 import socket
 import ssl
-import struct
 import subprocess
 import sys
 import tempfile
@@ -24,7 +23,7 @@ from types import SimpleNamespace
 from cluster import PATIENCE, Cluster, Member, b64, free_ports, insist, wait_until
 from faulty_machine import FaultyMachine
 from light_client import SETTINGS, frame
-from peer_client import MAGIC, framed, introduction
+from peer_client import EMPTY_ANNOUNCEMENT, MAGIC, VERSION, framed, hello, introduction
 from scrape import Scrape, get
 from secure_cluster import Authority, certificates
 
@@ -151,13 +150,14 @@ class MemberWithTls(unittest.TestCase):
         self.member.wait_until_it_says("serving HTTP")
         header = insist(lambda: self.member.call("/v3/maintenance/status"))["header"]
         ids = int(header["cluster_id"]), 1, int(header["member_id"])
-        hello = MAGIC + struct.pack("<IIQQQQ", 1, 1, *ids, 1) + introduction(1, 1, "https://a:1")
+        greeting = framed(hello(ids, introduction(1, 1, "https://a:1"))) + framed(
+            EMPTY_ANNOUNCEMENT)
         http = "http/1.1", b"GET /version HTTP/1.1\r\nHost: a\r\n\r\n", b"HTTP/1.1 200"
         self.targets = {  # the port, the ALPN protocol, a request and the start of its response
             "gRPC": (self.port, "h2", b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(SETTINGS, 0, 0),
                      b"\0\0"),
             "HTTP": (self.port, *http), "HTTP port": (self.http_port, *http),
-            "peer": (self.peer_port, "raft", framed(hello), b"\x14\0\0\0" + MAGIC + b"\1")}
+            "peer": (self.peer_port, "raft", greeting, b"\x14\0\0\0" + MAGIC + bytes([VERSION]))}
 
     def visit(self, target, client):
         """Sends one request on a new connection. Without a client, it uses no TLS."""
@@ -170,8 +170,10 @@ class MemberWithTls(unittest.TestCase):
                     stream = stack.enter_context(client.wrap(stream, alpn, target))
                     result.certificate = stream.getpeercert(True)
                 stream.sendall(request)
-                result.served = stack.enter_context(stream.makefile("rb")).read(
-                    len(response)) == response
+                replies = stack.enter_context(stream.makefile("rb"))
+                if target == "peer":  # the first reply only settles the version
+                    replies.read(int.from_bytes(replies.read(4), "little"))
+                result.served = replies.read(len(response)) == response
                 if client and result.served:
                     client.sessions[target] = stream.session
             return result
@@ -549,7 +551,7 @@ class MovingToPeerTls(unittest.TestCase):
             port = int(member.peer_url.rsplit(":", 1)[1])
             with socket.create_connection(("127.0.0.1", port), PATIENCE) as stream, \
                     contextlib.suppress(ConnectionError):
-                stream.sendall(framed(MAGIC + struct.pack("<IIQQQQ", 1, 1, 1, 1, 1, 1)))
+                stream.sendall(framed(hello((1, 1, 1), b"")))
                 return MAGIC in stream.recv(100)
             return False
 
