@@ -77,6 +77,7 @@ HASH_AT_COMPACTION = Difference(
     etcd_changed=True)
 
 # These depend on timing, size or file formats, so they are not compared with etcd.
+FOUNDING = Difference("Forming a cluster")  # ../wrong_directory_test.py
 EARLY_CHANGES = Difference("Changes after a restart")
 LEADER_CHANGE = Difference("Requests during a leader change")  # ../follower_test.py
 RESPONSE_SIZE = Difference("Response size")  # ../large_response_test.py
