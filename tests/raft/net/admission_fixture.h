@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <expected>
 #include <initializer_list>
@@ -51,12 +52,14 @@ class FakeServer final : public coordination::LocalServer {
   const Timing& timing() const override { return timing_; }
   std::uint64_t ticks() const override { return now; }
   Term term() const override { return directory.term; }
+  bool leads() const override { return is_leader; }
   LogIndex last_index() const override { return directory.log.last_index(); }
   const Configuration& configuration() const override { return directory.latest; }
 
   Directory directory;
   std::optional<Admission> admission;
   std::uint64_t now = 0;
+  bool is_leader = false;
   bool disk_fails = false;
   int writes = 0;
 
@@ -64,7 +67,6 @@ class FakeServer final : public coordination::LocalServer {
   // Admission uses none of these.
   ServerId slot() const override { return {}; }
   Term applied_term() const override { return {}; }
-  bool leads() const override { return false; }
   bool knows_leader() const override { return false; }
   LogIndex commit_index() const override { return {}; }
   LogIndex match_index(ServerId /*follower*/) const override { return {}; }
@@ -138,7 +140,8 @@ class Admissions : public testing::Test {
     }
   }
   bool may_vote(ReplicaId id) {
-    return admission(id).may_send(message_from(id, 1, RequestVoteReply{}));
+    directory(id).term = std::max(directory(id).term, Term{1});
+    return admission(id).may_send(message_from(id, directory(id).term.value, RequestVoteReply{}));
   }
   /// The servers connect and vote, so that they all know each other's current start.
   void take_part(Ids ids) {

@@ -109,14 +109,18 @@ TEST_F(Verdicts, stop_a_copy_that_lacks_a_start_but_not_its_peer) {
   expect_refusal(2, {.outdated = true, .peer = 1});
 }
 
-TEST_F(Verdicts, stop_a_copy_that_has_started_more_often_than_its_original) {
+// The operator may choose either history, so neither directory is refused for good.
+TEST_F(Verdicts, stop_a_copy_that_has_taken_part_too_but_are_not_stored) {
   start(2, restart_after_backup(2, 1));
   for (int i = 0; i < 3; ++i) {
     ASSERT_TRUE(may_vote(2));
     restart(2);
   }
-  EXPECT_EQ(announce(2, 1), Kind::peer_outdated);
+  EXPECT_EQ(announce(2, 1), Kind::two_histories);
   EXPECT_EQ(announce(1, 2), Kind::self_refused);
+  expect_refusal(2, {.outdated = false, .peer = 1});
+  restart(2);
+  EXPECT_FALSE(admission(2).refusal());
 }
 
 TEST_F(Verdicts, stop_a_copy_through_a_peer_that_knows_the_start_only_from_another) {
@@ -201,6 +205,39 @@ TEST_F(Verdicts, stop_a_copy_that_has_forgotten_the_term_of_its_vote) {
   ASSERT_TRUE(admission(1).may_receive(message_from(2, 2, RequestVoteReply{})));
   restart(2);
   EXPECT_EQ(announce(1, 2), Kind::self_refused);
+}
+
+TEST_F(Verdicts, stop_a_recent_copy_of_a_follower_through_another_follower) {
+  const Directory backup = directory(2);
+  directory(2).grow_to(1, 5);
+  const AppendEntriesReply reply{.success = true, .match_index = {5}};
+  ASSERT_TRUE(admission(2).may_send(message_from(2, 1, reply)));
+  connect({2, 3});
+  start(2, backup);
+  EXPECT_EQ(announce(3, 2), Kind::self_refused);
+}
+
+TEST_F(Verdicts, stop_a_recent_copy_of_the_leader) {
+  const Directory backup = directory(1);
+  directory(1).grow_to(1, 5);
+  servers.at(1).is_leader = true;
+  ASSERT_TRUE(admission(1).may_send(message_from(1, 1, AppendEntries{})));
+  connect({1, 2});
+  start(1, backup);
+  EXPECT_EQ(announce(2, 1), Kind::self_refused);
+}
+
+TEST_F(Admissions, announce_new_progress_once_per_election_timeout) {
+  found_cluster();
+  const std::uint64_t timeout = servers.at(2).timing().election_timeout_min;
+  const AppendEntriesReply reply{.success = true, .match_index = {5}};
+  ASSERT_TRUE(admission(2).may_send(message_from(2, 1, reply)));
+  servers.at(2).now = timeout - 1;
+  EXPECT_FALSE(admission(2).take_changed());
+  servers.at(2).now = timeout;
+  EXPECT_TRUE(admission(2).take_changed());
+  servers.at(2).now = 3 * timeout;
+  EXPECT_FALSE(admission(2).take_changed());
 }
 
 TEST_F(Verdicts, keep_the_highest_acknowledgment_if_replies_are_reordered) {

@@ -27,7 +27,8 @@ Announcement with_every_field() {
   Announcement announcement{.stage = Announcement::Stage::active,
                             .own_starts = StartHistory{20, {7, 8}},
                             .removals = {{ServerId{3}, 67}},
-                            .acknowledged = {Term{4}, LogIndex{900}}};
+                            .acknowledged = {Term{4}, LogIndex{900}},
+                            .progress = {Term{5}, LogIndex{901}}};
   announcement.numbers.set(Incarnations::origin, 5);
   announcement.numbers.set(member_of(1), 10);
   announcement.founders_met.set(member_of(2), 20);

@@ -47,6 +47,12 @@ TEST_F(Founders, are_missing_until_all_others_have_met_them) {
   EXPECT_THAT(founding.missing(), IsEmpty());
 }
 
+TEST_F(Founders, that_have_not_met_this_one_are_named_in_its_place) {
+  founding.meet(member_of(2), 20, everyone);
+  founding.meet(member_of(3), 30, numbers({{2, 20}, {3, 30}}));
+  EXPECT_THAT(founding.missing(), ElementsAre(3));
+}
+
 TEST_F(Founders, that_started_over_are_missing_until_all_have_met_the_new_directory) {
   const Incarnations later = numbers({{1, 10}, {2, 21}, {3, 30}});
   founding.meet(member_of(2), 20, everyone);
