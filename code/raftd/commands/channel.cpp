@@ -2,6 +2,7 @@
 
 #include <grpcpp/create_channel.h>
 
+#include "raftd/store/error.h"
 #include "raftd/tls/credentials.h"
 
 namespace raft::service {
@@ -25,6 +26,7 @@ std::shared_ptr<grpc::Channel> channel_to(const std::string& address, const TlsF
 std::string reason_of(const grpc::Status& status) {
   std::string reason = status.error_message();
   if (reason.empty()) return "connection closed";
+  if (reason.starts_with(store::describe(store::Error::unfounded).text)) return reason;
   const std::size_t colon = reason.rfind(": ");
   if (status.error_code() != grpc::StatusCode::UNAVAILABLE || colon == reason.npos) return reason;
   return reason.substr(colon + 2);

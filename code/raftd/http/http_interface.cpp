@@ -158,7 +158,7 @@ void HttpInterface::answer(const HttpRequest& request, const Answer& answer) {
   if (page != pages.end() && page->for_onlookers) {
     const auto show = [=, this,
                        query = std::string(target.substr(end))](const member::Response& done) {
-      if (!done.result) return give_error(status_of(done.result.error()), *answer);
+      if (!done.result) return give_error(status_of(done), *answer);
       page->show(runtime_, query, answer);
     };
     return runtime_.submit(member::InspectRequest{member::Privilege::read_all_keys},

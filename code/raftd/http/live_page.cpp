@@ -113,7 +113,7 @@ void tell_run(Runtime& runtime, const HttpRequest& request, const member::Reques
                           "host not allowed: use this member's IP address or localhost\n");
     }
     const auto follow = [answer, context, &member, &runtime](const member::Response& done) {
-      if (!done.result) return give_error(status_of(done.result.error()), *answer);
+      if (!done.result) return give_error(status_of(done), *answer);
       const auto& caller = std::get<security::Caller>(*done.result);
       runtime.trace(while_permitted(caller, context.connection, member, live_feed(answer)), tail);
     };

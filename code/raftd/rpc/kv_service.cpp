@@ -50,17 +50,17 @@ class RangeCall final : public Unary {
   static constexpr std::size_t negligible_bytes = 16 << 10;
 
   void start(member::Member& member) {
-    if (canceled_) return fail(store::Error::canceled);
+    if (canceled_) return fail(status_of(store::Error::canceled));
     const auto callback = [this](member::Response done) {
-      if (!done.result) return fail(done.result.error());
+      if (!done.result) return fail(status_of(done));
       encode(backend_, std::move(done), [this](grpc::ByteBuffer bytes) { respond(bytes); });
     };
     id_ = member.submit(std::move(read_), std::move(context_), callback);
   }
 
-  void fail(store::Error error) {
+  void fail(const grpc::Status& status) {
     backend_.shares().answered(connection_, 0);
-    call_.finish(*this, status_of(error));
+    call_.finish(*this, status);
   }
 
   // On any thread.
