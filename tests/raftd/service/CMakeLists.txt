@@ -62,9 +62,12 @@ add_raftd_test(service.txn_limit txn_limit_test.py -v AREAS long)
 add_raftd_test(service.snapshots snapshot_test.py -v AREAS long)
 # Data directories with missing or outdated files, and a crash at each sync of a start.
 add_raftd_test(service.data_directory data_directory_test.py -v AREAS long)
+# A new cluster waits for all founders, and empty, old and foreign directories serve nothing.
+add_raftd_test(service.wrong_directory wrong_directory_test.py -v AREAS long)
 # An I/O error and a kill at each system call of a start, a join, a restore and a forced cluster.
 add_raftd_test(service.io_faults_start io_faults_test.py -v Start AREAS long)
 add_raftd_test(service.io_faults_join io_faults_test.py -v Join AREAS long)
+add_raftd_test(service.io_faults_peer io_faults_test.py -v RestartWithPeer AREAS long)
 add_raftd_test(service.io_faults_restore io_faults_test.py -v Restore AREAS long)
 add_raftd_test(service.io_faults_force io_faults_test.py -v ForceNewCluster AREAS long)
 # Where its options come from, and what it says of itself.

@@ -6,7 +6,7 @@ import shutil
 import subprocess
 import tempfile
 import unittest
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -64,18 +64,19 @@ class FailingCalls:
 
     def at_each_call(self, operation: Callable[[Environment], Outcome],
                      check: Callable[[Injection, Outcome], None],
-                     faults: tuple[str, ...] = (ERROR, KILL)) -> None:
+                     faults: tuple[str, ...] = (ERROR, KILL),
+                     numbers: Sequence[int] = ()) -> None:
         """Each run begins with the files that the folder has now.
 
         `check` examines the files that a run has left. It is skipped if an earlier run made the
-        same changes with the same result.
+        same changes with the same result. `numbers` selects some of the calls.
         """
         original = self.home / "original"
         subprocess.run(["cp", "-a", "--sparse=always", self.folder, original], check=True)
         checked: set[tuple[object, ...]] = set()
         is_original = True
         for fault in faults:
-            for number in itertools.count(1):
+            for number in numbers or itertools.count(1):
                 if not is_original:
                     shutil.rmtree(self.folder)
                     subprocess.run(["cp", "-a", original, self.folder], check=True)
@@ -99,7 +100,7 @@ class FailingCalls:
                         is_original = False
                         check(Injection(fault, number), outcome)
             self.test.assertGreater(number, 20, "the calls were not intercepted")
-            print(f"{self.test.id()}: {fault} at {number - 1} calls", flush=True)
+            print(f"{self.test.id()}: {fault} at {len(numbers) or number - 1} calls", flush=True)
 
     def check_message(self, fault: str, outcome: Outcome, is_original: bool) -> None:
         """A failure must name the I/O error, and must not blame a file that is intact."""

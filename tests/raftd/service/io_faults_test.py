@@ -14,6 +14,7 @@ import sys
 import time
 import unittest
 from collections.abc import Callable, Iterator
+from itertools import pairwise
 from pathlib import Path
 
 from cluster import PATIENCE, Cluster, Member, b64, begun_for, free_ports, insist
@@ -242,7 +243,7 @@ class Restore(Members):
         self.assertEqual(file_states(self.directory), before)
 
 
-class Join(Members):
+class WithLearner(Members):
     """The new member is a learner, so the cluster keeps its quorum without it."""
 
     def setUp(self) -> None:
@@ -272,6 +273,8 @@ class Join(Members):
             complete = serves and runs_until(self.member, self.has_every_key)
         return Outcome(latest_log(self.member), complete, str(self.learners()[0].get("name")))
 
+
+class Join(WithLearner):
     def test_at_each_call(self) -> None:
         def join(environment: Environment) -> Outcome:
             self.add_again()
@@ -287,6 +290,44 @@ class Join(Members):
             self.assertTrue(outcome.acknowledged, outcome.errors)
 
         self.calls.at_each_call(join, check)
+
+
+class RestartWithPeer(WithLearner):
+    """No fault while the member records its start makes its peer take it for an old copy."""
+
+    def calls_on_starts(self) -> list[int]:
+        """Also the call after each, such as the sync of the directory."""
+        self.leader.stop()  # its new start is recorded too, as in each later run
+        self.leader.start()
+        self.leader.wait_until_it_says("serving HTTP")
+        self.assertTrue(self.catch_up().acknowledged)
+        record = self.calls.record.read_text(encoding="utf-8")
+        self.assertRegex(record, "rename.*starts")
+        return [number for number, calls in enumerate(pairwise(["", *record.splitlines()]), 1)
+                if "starts" in "".join(calls)]
+
+    def test_at_each_call_on_the_record_of_starts(self) -> None:
+        leader, saved = self.leader, self.home / "leader"
+        self.add_again()
+        self.assertTrue(self.catch_up().acknowledged)
+        numbers = self.calls_on_starts()
+        leader.stop()
+        leader.directory().rename(saved)
+
+        def restart(environment: Environment) -> Outcome:
+            # The member's directory has gone back, so the leader's must too.
+            leader.stop(signal.SIGKILL)
+            shutil.rmtree(leader.directory(), ignore_errors=True)
+            subprocess.run(["cp", "-a", saved, leader.directory()], check=True)
+            leader.start()
+            leader.wait_until_it_says("serving HTTP")
+            return self.catch_up(environment)
+
+        def check(*_: object) -> None:
+            outcome = self.catch_up()
+            self.assertTrue(outcome.acknowledged, outcome.errors)
+
+        self.calls.at_each_call(restart, check, numbers=numbers)
 
 
 if __name__ == "__main__":
