@@ -28,6 +28,18 @@ bool belongs_to_pre_vote(const Message& message) {
   return message.is<RequestPreVote>() || message.is<RequestPreVoteReply>();
 }
 
+Acknowledged acknowledged_in(const Message& message) {
+  const auto* const reply = std::get_if<AppendEntriesReply>(&message.body);
+  const bool has_entries = reply != nullptr && reply->success;
+  return {.term = message.term, .index = has_entries ? reply->match_index : LogIndex{}};
+}
+
+// The starts that the sender's directory has stored.
+StartHistory recorded_starts(const Announcement& announcement) {
+  const StartHistory starts = announcement.own_starts.value_or(StartHistory{});
+  return announcement.stage == Announcement::Stage::active ? starts : starts.without_latest();
+}
+
 }  // namespace
 
 Admission::Admission(const LocalServer& server, const Log& log, Member self,
@@ -61,13 +73,26 @@ Announcement Admission::announcement_for(Member peer) const {
                     .numbers = known_.numbers,
                     .own_starts = starts_,
                     .peer_starts = known_.peer_starts,
-                    .removals = removals()};
+                    .removals = removals(),
+                    .progress = progress_};
   if (founding_) ours.founders_met = founding_->met();
   const auto found = acknowledged_.find(peer.slot);
   if (found != acknowledged_.end() && found->second.first == peer.id) {
     ours.acknowledged = found->second.second;
   }
   return ours;
+}
+
+// A leader acknowledges nothing, and neither does one follower to another. So each server announces
+// its progress too, but only now and then, because that changes with every entry.
+bool Admission::take_changed() {
+  const bool is_due = server_.ticks() >= announced_at_ + server_.timing().election_timeout_min;
+  // rule: announce-progress
+  changed_ = changed_ || (is_due && progress_ != announced_progress_);
+  if (!std::exchange(changed_, false)) return false;
+  announced_progress_ = progress_;
+  announced_at_ = server_.ticks();
+  return true;
 }
 
 std::expected<void, Admission::Rejection> Admission::admit(Member peer,
@@ -77,6 +102,7 @@ std::expected<void, Admission::Rejection> Admission::admit(Member peer,
   conflict = find_conflict(peer, theirs);
   if (conflict) return std::unexpected(*conflict);
 
+  remember(peer, theirs.progress);
   const auto stored = shows_founding(peer, theirs) ? learn(peer, theirs) : meet(peer, theirs);
   if (stored) return {};
   return std::unexpected(Rejection{.kind = Rejection::Kind::disk_error, .error = stored.error()});
@@ -111,9 +137,16 @@ std::optional<Admission::Rejection> Admission::find_conflict(Member peer,
   if (disputed.empty()) return std::nullopt;
 
   const Member member = *disputed.begin();
-  const bool is_old_copy = disputed.size() == 1 && !replaced.contains(member);
-  if (is_old_copy && member == self_) return refuse({.outdated = true, .peer = peer.id});
-  if (is_old_copy && member == peer) return Rejection{.kind = Kind::peer_outdated};
+  const bool went_back = disputed.size() == 1 && !replaced.contains(member);
+  // If two copies have both taken part, the operator may choose either, so no verdict is stored.
+  if (went_back && member == self_) {
+    const bool has_forked = known_.own_starts.diverges_from(theirs.peer_starts.of(self_));
+    return refuse({.outdated = !has_forked, .peer = peer.id});
+  }
+  if (went_back && member == peer &&
+      !recorded_starts(theirs).diverges_from(known_.peer_starts.of(peer))) {
+    return Rejection{.kind = Kind::peer_outdated};
+  }
   return Rejection{.kind = Kind::two_histories, .member = member};
 }
 
@@ -192,10 +225,9 @@ std::expected<void, std::string> Admission::meet(Member peer, const Announcement
 std::expected<void, std::string> Admission::learn(Member peer, const Announcement& theirs) {
   Incarnations numbers = theirs.numbers;
   StartHistory starts = theirs.own_starts.value_or(StartHistory{});
-  // rule: defer-unused-number
   if (theirs.stage < Stage::established) numbers.erase(peer);
   // rule: defer-unused-start
-  if (theirs.stage < Stage::active) starts = starts.without_latest();
+  starts = recorded_starts(theirs);
 
   DirectoryRecords records = known_;
   records.numbers.merge(numbers, self_);
@@ -226,16 +258,23 @@ bool Admission::may_receive(const Message& message) {
   if (!takes_part(message)) return false;
   // The sender may not have announced its start yet, and could still turn out to be a copy.
   if (belongs_to_pre_vote(message)) return true;
-  const auto* const reply = std::get_if<AppendEntriesReply>(&message.body);
-  const bool has_entries = reply != nullptr && reply->success;
-  const Acknowledged now{.term = message.term,
-                         .index = has_entries ? reply->match_index : LogIndex{}};
-  auto& latest = acknowledged_[message.from];
-  latest = std::max(latest, {message.from_member.value, now});
+  remember({.slot = message.from, .id = message.from_member.value}, acknowledged_in(message));
   return true;
 }
 
-bool Admission::may_send(const Message& message) { return takes_part(message); }
+bool Admission::may_send(const Message& message) {
+  if (!takes_part(message)) return false;
+  if (belongs_to_pre_vote(message)) return true;
+  Acknowledged sent = acknowledged_in(message);
+  if (server_.leads() && server_.term() == message.term) sent.index = server_.durable_index();
+  progress_ = std::max(progress_, sent);
+  return true;
+}
+
+void Admission::remember(Member peer, Acknowledged acknowledged) {
+  auto& latest = acknowledged_[peer.slot];
+  latest = std::max(latest, {peer.id, acknowledged});
+}
 
 // Records this start before the first message on which another server could come to depend.
 bool Admission::takes_part(const Message& message) {

@@ -13,7 +13,7 @@
 /// | A majority has empty directories | A founder is missing (founding.h) |
 /// | An empty directory, or another cluster's | Its incarnation number (incarnations.h) |
 /// | A copy from before a restart | It lacks that start (starts.h) |
-/// | A more recent copy | It lacks what it has acknowledged to a running peer |
+/// | A more recent copy | It lacks entries that a running peer knows it has stored |
 ///
 /// Peers store a server's number and start only once it votes or replicates. A wrong directory that
 /// is refused before that leaves no trace, so it cannot turn the other servers against each other.
@@ -79,7 +79,7 @@ class Admission {
 
   /// Why this server must stop.
   struct Refusal {
-    bool outdated = false;   ///< its directory is an old copy, and not just another one
+    bool outdated = false;   ///< its directory is certainly an old copy, and not just another one
     std::uint64_t peer = 0;  ///< the ID of the server that knows better
   };
 
@@ -92,7 +92,7 @@ class Admission {
   /// What to send to that peer before any message.
   Announcement announcement_for(Member peer) const;
   /// Whether all peers need a new announcement before any further message.
-  bool take_changed() { return std::exchange(changed_, false); }
+  bool take_changed();
   /// Call it for each announcement. Waits for the disk if any of it is new.
   std::expected<void, Rejection> admit(Member peer, const Announcement& theirs);
   /// That peer has rejected our announcement, as `peer_replaced` or `peer_outdated`.
@@ -128,6 +128,7 @@ class Admission {
   std::expected<void, std::string> learn(Member peer, const Announcement& theirs);
   std::expected<void, std::string> advance(Stage stage, DirectoryRecords records);
   bool takes_part(const Message& message);
+  void remember(Member peer, Acknowledged acknowledged);
 
   const LocalServer& server_;
   Member self_;
@@ -139,6 +140,9 @@ class Admission {
   std::vector<std::uint64_t> reported_founders_;
   Removals announced_removals_;
   std::map<ServerId, std::pair<std::uint64_t, Acknowledged>> acknowledged_;  // by each slot's ID
+  Acknowledged progress_;
+  Acknowledged announced_progress_;
+  std::uint64_t announced_at_ = 0;  // a tick
   std::optional<Term> emptied_in_;  // the term in which recovery may have emptied the log
   std::optional<Refusal> refusal_;
   std::optional<std::string> error_;

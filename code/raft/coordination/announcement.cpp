@@ -35,8 +35,10 @@ std::string encode(const Announcement& announcement, std::uint32_t version) {
   std::string bytes;
   storage::Encoder out(bytes);
   out.u8(std::to_underlying(announcement.stage));
-  out.u64(announcement.acknowledged.term.value);
-  out.u64(announcement.acknowledged.index.value);
+  for (const Acknowledged position : {announcement.acknowledged, announcement.progress}) {
+    out.u64(position.term.value);
+    out.u64(position.index.value);
+  }
   encode_numbers(announcement.numbers, out);
   encode_numbers(announcement.founders_met, out);
   announcement.own_starts.value_or(StartHistory{}).encode(out);
@@ -57,7 +59,9 @@ std::optional<Announcement> decode_announcement(std::string_view bytes, std::uin
     return Announcement{.stage = Stage::established, .numbers = *std::move(numbers)};
   }
   storage::Decoder in(bytes);
-  Announcement read{.stage = Stage{in.u8()}, .acknowledged = {{in.u64()}, {in.u64()}}};
+  Announcement read{.stage = Stage{in.u8()},
+                    .acknowledged = {{in.u64()}, {in.u64()}},
+                    .progress = {{in.u64()}, {in.u64()}}};
   const bool valid = read.stage <= Stage::active && decode_numbers(in, read.numbers) &&
                      decode_numbers(in, read.founders_met) &&
                      read.own_starts.emplace().decode(in) && read.peer_starts.decode(in) &&

@@ -52,6 +52,8 @@ struct Announcement {
   Removals removals = {};
   /// The most that the receiver has acknowledged to the sender.
   Acknowledged acknowledged = {};
+  /// The most that the sender has acknowledged to any peer, or stored as the leader.
+  Acknowledged progress = {};
 
   friend bool operator==(const Announcement&, const Announcement&) = default;
 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <ranges>
+#include <set>
 
 namespace raft::coordination {
 
@@ -16,17 +17,16 @@ bool Founding::meet(Member peer, std::uint64_t number, const Incarnations& met_b
 // It is not enough that we have met everyone. A founder that we met long ago may have started over
 // since, and the others would then found the cluster with its new directory.
 std::vector<std::uint64_t> Founding::missing() const {
-  std::vector<std::uint64_t> unmet;
-  std::vector<std::uint64_t> unmet_by_others;
+  std::set<std::uint64_t> unmet;
+  std::set<std::uint64_t> unmet_by_others;
   for (const Member founder : founders_) {
-    const auto number = met_.find(founder);
-    const auto agrees = [&](const Incarnations& met) { return met.find(founder) == number; };
-    if (!number) unmet.push_back(founder.id);
-    if (!std::ranges::all_of(std::views::values(met_by_), agrees)) {
-      unmet_by_others.push_back(founder.id);
+    if (!met_.find(founder)) unmet.insert(founder.id);
+    for (const auto& [peer, met] : met_by_) {
+      if (met.find(founder) == met_.find(founder)) continue;
+      unmet_by_others.insert(founder == self_ ? peer.id : founder.id);
     }
   }
-  return unmet.empty() ? unmet_by_others : unmet;
+  return {std::from_range, unmet.empty() ? unmet_by_others : unmet};
 }
 
 }  // namespace raft::coordination

@@ -21,21 +21,21 @@ class Founding {
   using Member = Incarnations::Member;
 
   Founding(std::vector<Member> founders, Member self, std::uint64_t own_number)
-      : founders_(std::move(founders)) {
-    meet(self, own_number, {});
-    met_by_.erase(self);
+      : founders_(std::move(founders)), self_(self) {
+    met_.set(self, own_number);
   }
 
   /// The numbers of the founders that this server has met, including its own.
   const Incarnations& met() const { return met_; }
   /// An unfounded server has connected. Returns whether met() has changed.
   bool meet(Member peer, std::uint64_t number, const Incarnations& met_by_peer);
-  /// The IDs of the founders that this server has not met. After that, the IDs of those that
-  /// another founder has not met. None once all have met.
+  /// The IDs of the founders that this server has not met. After that, the IDs of the peers that
+  /// another founder has not met, or that have not met this server. None once all have met.
   std::vector<std::uint64_t> missing() const;
 
  private:
   std::vector<Member> founders_;
+  Member self_;
   Incarnations met_;
   std::map<Member, Incarnations> met_by_;
 };

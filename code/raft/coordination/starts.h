@@ -27,7 +27,7 @@ struct StartHistory {
 
   StartHistory with(std::uint32_t start) const;
   StartHistory without_latest() const;
-  /// Whether neither can be a later state of the other. If one is more than `max_ids` starts ahead,
+  /// Whether neither can be a later state of the other. If one is `max_ids` or more starts ahead,
   /// we cannot tell, and assume that it is.
   bool diverges_from(const StartHistory& other) const;
   /// Whether `met` has a start that this history does not record.

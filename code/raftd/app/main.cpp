@@ -133,7 +133,7 @@ int run(const Options& options) {
   const sigset_t signals = block_signals();  // only now, because opening a FIFO can block
   log_anonymous_access(options);
   for (const std::string& warning : options.warnings) log_line(Gravity::warning, warning);
-  if (const auto warning = initial_cluster_warning(options)) log_line(Gravity::warning, *warning);
+  const auto ignored_cluster = initial_cluster_warning(options);
   take_more_files();
   auto ready = check_for_etcd_data(options);
   if (ready) ready = prepare_tls(options);
@@ -147,6 +147,7 @@ int run(const Options& options) {
     log_line(Gravity::error, process.error());
     return 1;
   }
+  if (ignored_cluster) log_line(Gravity::warning, *ignored_cluster);
   log_line(Gravity::info, fmt::format("started member {} with data directory {}",
                                       options.member.book.find(options.member.me)->name,
                                       options.member.directory));

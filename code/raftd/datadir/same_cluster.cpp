@@ -38,7 +38,8 @@ std::expected<void, std::string> check_same_cluster(const MemberSettings& settin
   return std::unexpected(fmt::format(
       "{} belongs to another cluster: its members are at {}, and --initial-cluster lists none of "
       "them.\nNothing was changed. Start this member with its own directory (--data-dir). If all "
-      "machines have moved, start one with --force-new-cluster, and add the others again.",
+      "machines have moved, start one with its new URLs and --force-new-cluster, and add the "
+      "others again.",
       settings.directory, readable(fmt::to_string(fmt::join(current, ", ")))));
 }
 

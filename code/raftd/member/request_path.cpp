@@ -82,7 +82,7 @@ RequestPath::RequestPath(Core& core, const Handlers& handlers)
     : core_(core),
       to_(handlers),
       starts_behind_(!core.settings.founder || core.raft.log().last_index() != LogIndex{} ||
-                     handlers.admission.awaits_founders()),
+                     core.settings.book.members().size() > 1),
       starts_with_stale_users_(starts_with_stale_users(core)) {
   // Catch up even if no client asks, so that backups and serializable reads survive quorum loss.
   if (starts_behind_) to_.barrier.wait(std::numeric_limits<std::uint64_t>::max(), [] {});
@@ -128,9 +128,9 @@ void RequestPath::advance(PendingRequest& request) {
   std::visit([&](auto& typed) { serve(request, typed); }, request.request);
 }
 
-// A restart takes the state back to the last snapshot, and a new member starts with no users.
-// A founder's directory may only seem to be new.
-// Serving such a state would let revisions, permissions and the store's size go backwards.
+// A restart takes the state back to the last snapshot, a new member starts with no users, and a
+// founder's directory may only seem to be new. Serving such a state would let revisions,
+// permissions and the store's size go backwards.
 bool RequestPath::is_replaying() const { return starts_behind_ && !to_.barrier.passed_once(); }
 
 std::optional<Error> RequestPath::check_leader(const PendingRequest& request) const {

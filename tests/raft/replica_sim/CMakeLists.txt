@@ -10,6 +10,10 @@ target_link_libraries(replica_sim-tests PRIVATE raft-member-switchable raft-net 
 add_test(NAME replica_sim.short_campaign COMMAND replica_sim-tests)
 # This takes too long without optimization.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
-  add_area_test(NAME replica_sim.long_campaign COMMAND replica_sim-tests AREAS long)
+  add_area_test(NAME replica_sim.long_campaign AREAS long
+    COMMAND replica_sim-tests --gtest_filter=-*WrongDirectories*)
   set_tests_properties(replica_sim.long_campaign PROPERTIES ENVIRONMENT RAFT_SEEDS=2000)
+  add_area_test(NAME replica_sim.wrong_directories AREAS long
+    COMMAND replica_sim-tests --gtest_filter=*WrongDirectories*)
+  set_tests_properties(replica_sim.wrong_directories PROPERTIES ENVIRONMENT RAFT_SEEDS=400)
 endif()

@@ -49,7 +49,9 @@ class Operator {
       case Mistake::old_copy_known_by_hearsay:
         return use_old_copy_after_peers_return();
       case Mistake::recent_copy:
-        return use_recent_copy();
+        return use_recent_copy(/*of_leader=*/false);
+      case Mistake::recent_copy_of_leader:
+        return use_recent_copy(/*of_leader=*/true);
       case Mistake::old_copy_without_witness:
         return use_old_copy_without_witness();
       case Mistake::forgotten_machine:
@@ -103,7 +105,7 @@ class Operator {
     run_.expect_write_at(victim());
     delay_messages();
     cluster_.crash(victim(), /*power_failure=*/false);
-    if (dice_.chance(50)) kill_for(witnesses(), any_millis(dice_, 0, 4000));
+    if (dice_.chance(50)) kill_for(witnesses(), any_millis(dice_, 0, 3000));
     return_with_absent_peers({}, "an empty directory");
     run_.write_for(Millis(4000));
     expect_refusal();
@@ -146,20 +148,21 @@ class Operator {
     expect_no_harm();
   }
 
-  void use_recent_copy() {
+  void use_recent_copy(bool of_leader) {
     expect_all_to_write();
-    // The leader must be among the witnesses.
-    std::ranges::iter_swap(std::ranges::find(order_, cluster_.leader()), order_.end() - 1);
+    const auto victim_or_witness = of_leader ? order_.begin() : order_.end() - 1;
+    std::ranges::iter_swap(std::ranges::find(order_, cluster_.leader()), victim_or_witness);
     kill(absent_peers());
     const Directory copy = copy_of(victim());
     run_.expect_write_at(victim());
+    if (of_leader) run_.write_for(Millis(1000));  // until it has announced its progress
     cluster_.crash(victim(), /*power_failure=*/false);
     delay_messages();
     run_.write_for(any_millis(dice_, 0, 3000));  // the leader may step down
     return_with_absent_peers(copy, "a recent copy");
     run_.write_for(Millis(4000));
     expect_refusal();
-    // The copy stays refused, although the leader's knowledge ends with its process.
+    // The copy stays refused, although the witnesses' knowledge ends with their processes.
     kill_for(witnesses(), Millis(4000));
     cluster_.start(victim());
     run_.write_for(Millis(3000));
@@ -174,6 +177,9 @@ class Operator {
     run_.write_for(Millis(7000));
     run_.start_with_own_directory(victim());
     run_.write_for(Millis(5000));
+    if (victim().records.refused_by != 0) {
+      run_.fail(Guarantee::recovery, victim().name + "'s own directory can never start again.");
+    }
     run_.check_directories();
   }
 

@@ -24,6 +24,8 @@ enum class Mistake : std::uint8_t {
   old_copy_known_by_hearsay,
   /// The copy is from the server's last run, and only the leader of that time knows better.
   recent_copy,
+  /// The same for a copy of the leader, which has acknowledged nothing.
+  recent_copy_of_leader,
   /// No running peer knows better. Two histories can arise, but they must never mix.
   old_copy_without_witness,
   /// The cluster is rebuilt, and one machine returns with its directory of the earlier cluster.

@@ -84,6 +84,12 @@ TEST_P(WrongDirectories, AreRefusedIfTheyLackWhatTheyAcknowledged) {
   EXPECT_TRUE(fails_without("check-acknowledgments", Mistake::recent_copy, "wrong directory"));
 }
 
+TEST_P(WrongDirectories, AreRefusedIfTheyLackWhatTheyStoredAsTheLeader) {
+  constexpr Mistake mistake = Mistake::recent_copy_of_leader;
+  expect_no_harm(mistake);
+  EXPECT_TRUE(fails_without("announce-progress", mistake, "wrong directory"));
+}
+
 TEST_P(WrongDirectories, ThatNoRunningPeerCanDetectNeverMixTwoHistories) {
   expect_no_harm(Mistake::old_copy_without_witness);
   EXPECT_TRUE(fails_without("check-starts", Mistake::old_copy_without_witness, "write <"));
