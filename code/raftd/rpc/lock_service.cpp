@@ -47,7 +47,7 @@ class WaitCall final : public Unary {
       : runtime_(runtime), call_(call), response_(response), fill_(std::move(fill)) {}
 
   void finish(const std::expected<member::LockResult, store::Error>& result) {
-    if (!result) return call_.finish(*this, status_of(result.error()));
+    if (!result) return call_.finish(*this, failure_status(result.error()));
     if (result->revision == 0) {
       return call_.finish(
           *this, queue_error("the lease expired or was revoked while the request was waiting"));
@@ -55,6 +55,13 @@ class WaitCall final : public Unary {
     fill_(*result);
     call_.count_sent(response_.ByteSizeLong());
     call_.finish(*this, grpc::Status::OK);
+  }
+  grpc::Status failure_status(store::Error error) const {
+    member::Response failed{.result = std::unexpected(error)};
+    if (error == store::Error::unfounded) {
+      failed.message = runtime_.member().describe_missing_founders().value_or("");
+    }
+    return status_of(failed);
   }
   void OnCancel() override {
     runtime_.post([this](member::Member&) { waiter_->cancel(); });

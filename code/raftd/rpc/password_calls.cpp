@@ -16,6 +16,10 @@ grpc::Status login_status(store::Error error) {
   return {grpc::StatusCode::UNAVAILABLE, status.error_message() + "; retry the login"};
 }
 
+grpc::Status login_status(const member::Response& failed) {
+  return failed.message.empty() ? login_status(failed.result.error()) : status_of(failed);
+}
+
 // The call is canceled when its client disconnects or its deadline passes.
 PasswordThread::Job password_job(ClientCall& call, Task run) {
   return {.abandoned = [&call] { return call.IsCancelled(); },
@@ -38,7 +42,7 @@ Unary* PasswordCalls::authenticate(ClientCall& call,
   context.require_leader = false;
   const auto look_up = [this, &request, &response, &call,
                         context](const member::Response& caught_up) {
-    if (!caught_up.result) return call.finish(login_status(caught_up.result.error()));
+    if (!caught_up.result) return call.finish(login_status(caught_up));
     const security::Users& users = backend_.runtime().member().state().users();
     if (!users.enabled()) return call.finish(status_of(store::Error::auth_not_enabled));
     const auto found = users.users().find(request.name());
