@@ -122,6 +122,8 @@ class Founding(ThreeMembers):
         client = self.enterContext(Client(member.client_url))
         self.assertIn(reason, client.call("Status").errors)
         for call in (client.start("Put", key=b"unfounded"),
+                     client.start("Authenticate", name="root", password="secret"),
+                     client.start("Lock", name=b"lock", lease=1),
                      client.start("Range", serializable=True, key=b"one"),
                      client.start("Range", serializable=True, **ALL_KEYS)):
             self.assertEqual(error_of(call), Error("UNAVAILABLE", reason))
