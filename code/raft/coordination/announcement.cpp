@@ -15,8 +15,9 @@ void encode_numbers(const Incarnations& numbers, storage::Encoder& out) {
 
 bool decode_numbers(storage::Decoder& in, Incarnations& numbers) {
   auto decoded = Incarnations::decode(in.bytes(in.u32()));
-  if (decoded) numbers = *std::move(decoded);
-  return decoded.has_value();
+  if (!decoded) return false;
+  numbers = *std::move(decoded);
+  return true;
 }
 
 bool decode_removals(storage::Decoder& in, Removals& removals) {

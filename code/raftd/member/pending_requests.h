@@ -9,6 +9,7 @@
 #include <expected>
 #include <map>
 #include <optional>
+#include <string>
 #include <utility>
 #include <variant>
 #include <vector>

@@ -4,7 +4,9 @@
 
 #include <cstdint>
 #include <deque>
+#include <expected>
 #include <functional>
+#include <string>
 #include <string_view>
 #include <variant>
 #include <vector>

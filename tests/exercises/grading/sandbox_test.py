@@ -214,8 +214,8 @@ class Scripts(InClassroom):
                        "python3 -c 'import time; data = b\"x\" * (300 << 20); time.sleep(20)'"),
             "processes": ("process-limit", "limit of 32 processes",
                           "for n in $(seq 60); do sleep 20 & done; wait"),
-            **{name: ("file-limit", "disk limit of 16 MB", f"head -c 20000000 /dev/zero >{file}")
-               for name, file in (("tmp", "/tmp/a"), ("home", "~/a"), ("folder", "a"))}}
+            **{name: ("file-limit", "disk limit of 16 MB", f"head -c 20000000 /dev/zero >{at}/a")
+               for name, at in (("tmp", "/tmp"), ("home", "~"), ("folder", "."))}}
         for name, (_, _, script) in cases.items():
             self.room.add(f"{name} run", {"build.sh": "true", "run.sh": script})
             self.room.add(f"{name} build", {"build.sh": script})
