@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -98,6 +99,7 @@ std::optional<std::string> PeerAdmission::describe_missing_founders() const {
   if (!admission_.awaits_founders()) return std::nullopt;
   std::vector<std::string> names;
   for (const std::uint64_t id : admission_.missing_founders()) names.push_back(name_of(id));
+  std::ranges::sort(names);
   return fmt::format("{}: waiting for {}", store::describe(store::Error::unfounded).text,
                      fmt::join(names, ", "));
 }
