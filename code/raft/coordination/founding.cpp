@@ -1,13 +1,12 @@
 #include "raft/coordination/founding.h"
 
 #include <algorithm>
-#include <ranges>
 #include <set>
 
 namespace raft::coordination {
 
 bool Founding::meet(Member peer, std::uint64_t number, const Incarnations& met_by_peer) {
-  if (!std::ranges::contains(founders_, peer)) return false;
+  if (std::ranges::count(founders_, peer) == 0) return false;
   met_by_[peer] = met_by_peer;
   if (met_.find(peer) == number) return false;
   met_.set(peer, number);
@@ -26,7 +25,8 @@ std::vector<std::uint64_t> Founding::missing() const {
       unmet_by_others.insert(founder == self_ ? peer.id : founder.id);
     }
   }
-  return {std::from_range, unmet.empty() ? unmet_by_others : unmet};
+  const std::set<std::uint64_t>& ids = unmet.empty() ? unmet_by_others : unmet;
+  return {ids.begin(), ids.end()};
 }
 
 }  // namespace raft::coordination

@@ -28,7 +28,7 @@ std::optional<Routes> PeerAddresses::update(const Roster& latest, ServerSet slot
   const Members logged = to_members(latest, slots);
   Routes routes;
   const auto add = [&](ReplicaId id, const std::string& address) {
-    if (!std::ranges::contains(routes[id], address)) routes[id].push_back(address);
+    if (std::ranges::count(routes[id], address) == 0) routes[id].push_back(address);
   };
   // A peer knows its own address better than a log that may be out of date.
   for (const auto& [id, address] : introduced_) {

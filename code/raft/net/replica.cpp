@@ -147,9 +147,11 @@ PeerTransport::Handlers Replica::Impl::handlers() {
 }
 
 std::expected<Access, std::string> Replica::Impl::admit(const Inbound& inbound) {
-  return read_hello(inbound, owner_of(options_), initial_)
-      .and_then([this](const ReplicaCore::Peer& peer) { return core_.admit(peer); })
-      .transform([] { return Access::member; });
+  const auto peer = read_hello(inbound, owner_of(options_), initial_);
+  if (!peer) return std::unexpected(peer.error());
+  const auto admitted = core_.admit(*peer);
+  if (!admitted) return std::unexpected(admitted.error());
+  return Access::member;
 }
 
 void Replica::Impl::submit_queued() {

@@ -95,8 +95,9 @@ std::string take_tls_error() {
 }
 
 std::expected<TlsContext, std::string> load_tls_context(const TlsCertificates& files) {
-  return read_pem_files(files).and_then(
-      [&](const TlsPem& pem) { return make_tls_context(files, pem); });
+  const auto pem = read_pem_files(files);
+  if (!pem) return std::unexpected(pem.error());
+  return make_tls_context(files, *pem);
 }
 
 std::expected<TlsContext, std::string> make_tls_context(const TlsCertificates& files,

@@ -178,7 +178,9 @@ std::expected<net::Access, std::string> PeerNetwork::admit(const net::Inbound& c
   const auto announcement =
       coordination::decode_announcement(connection.announcement, connection.version);
   if (!announcement) return std::unexpected("malformed introduction");
-  return self_.admit(peer->member, *announcement).transform([] { return net::Access::member; });
+  const auto admitted = self_.admit(peer->member, *announcement);
+  if (!admitted) return std::unexpected(admitted.error());
+  return net::Access::member;
 }
 
 void PeerNetwork::receive(const net::Inbound& connection, std::string_view bytes) {

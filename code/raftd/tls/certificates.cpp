@@ -171,8 +171,8 @@ bool is_key_pair(const Signed& one) {
 // A dangling link counts, because its target may be on a volume that is not mounted yet.
 std::expected<bool, std::string> is_taken(const std::string& path) {
   std::error_code ignored;
-  return net::file_exists(path).transform(
-      [&](bool exists) { return exists || std::filesystem::is_symlink(path, ignored); });
+  if (std::filesystem::is_symlink(path, ignored)) return true;
+  return net::file_exists(path);
 }
 
 // PATH.crt may be replaced only if the CA signed it, and PATH.key only if it is that one's key.

@@ -153,9 +153,12 @@ std::expected<TlsContext, std::string> make_tls_context(const TlsFiles& files,
 
 Loaded check_loadable(const TlsFiles& files) {
   if (!files.used() && files.trusted.empty()) return {};
-  const auto only_trusted = [](std::string ca) { return net::TlsPem{.trusted_ca = std::move(ca)}; };
-  const auto pem = files.used() ? net::read_pem_files(context_files(files))
-                                : net::read_pem_file(files.trusted).transform(only_trusted);
+  const auto read_trusted = [&]() -> std::expected<net::TlsPem, std::string> {
+    const auto ca = net::read_pem_file(files.trusted);
+    if (!ca) return std::unexpected(ca.error());
+    return net::TlsPem{.trusted_ca = *ca};
+  };
+  const auto pem = files.used() ? net::read_pem_files(context_files(files)) : read_trusted();
   if (!pem) return std::unexpected(pem.error());
   const auto context = make_tls_context(files, *pem, TlsSide::client, nullptr);
   return context ? Loaded() : std::unexpected(context.error());

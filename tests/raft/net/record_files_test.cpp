@@ -40,7 +40,8 @@ class StartsFile : public testing::Test {
   }
   std::string error_with(const std::string& bytes) const {
     std::ofstream(path, std::ios::binary) << bytes;
-    return read_records(owner, root()).error_or("no error");
+    const auto records = read_records(owner, root());
+    return records ? "no error" : records.error();
   }
 
   const fixtures::TemporaryDirectory directory;

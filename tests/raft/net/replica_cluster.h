@@ -234,7 +234,7 @@ class Cluster {
     ReplicaCore::Outputs out = core.proceed();
     if (out.peers) process.peers = *out.peers;
     process.disk.ask(out.disk);
-    process.logged.append_range(out.log);
+    process.logged.insert(process.logged.end(), out.log.begin(), out.log.end());
     for (const ReplicaId peer : std::views::keys(process.peers)) out.frames.emplace_back(peer, "");
     for (auto& [to, frame] : out.frames) {
       if (const auto receiver = dial(process, to)) {

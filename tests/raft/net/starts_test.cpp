@@ -85,7 +85,7 @@ TEST(StartHistory, agrees_with_an_unbounded_list) {
     const bool can_tell = gap < StartHistory::max_ids;
     cases.emplace(diverge, can_tell);
     ASSERT_EQ(history(ours).diverges_from(history(theirs)), diverge && can_tell) << round;
-    const bool lacks = !std::ranges::starts_with(ours, theirs);
+    const bool lacks = std::ranges::mismatch(ours, theirs).in2 != theirs.end();
     const bool is_far_ahead = !can_tell && ours.size() > theirs.size();
     ASSERT_EQ(history(ours).lacks(history(theirs)), lacks && !is_far_ahead) << round;
   }
