@@ -51,7 +51,7 @@ bool may_go_back(const member::Request& request) {
 // Errors that depend on the member's situation, and not on the keys.
 bool is_circumstantial(Error error) {
   return is_ambiguous(error) || error == Error::no_leader || error == Error::too_many_requests ||
-         error == Error::auth_old_revision;
+         error == Error::auth_old_revision || error == Error::unfounded;
 }
 
 store::Answer answer_of(const Response& response) {

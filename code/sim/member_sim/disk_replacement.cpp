@@ -24,6 +24,7 @@ bool DiskReplacement::can_lose(const Host& victim) const {
   for (const Host& host : world_.cluster.hosts()) {
     if (!committed_.is_member(host)) continue;
     if (!host.member || host.member->configuration() != members) return false;
+    if (host.member->describe_missing_founders()) return false;  // it needs every founder
   }
   return true;
 }
