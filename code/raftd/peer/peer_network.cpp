@@ -120,7 +120,7 @@ net::PeerTransport::Handlers PeerNetwork::handlers() {
 
 void PeerNetwork::update_peers() {
   net::PeerTransport::Peers peers;
-  for (const AddressBook::Entry& entry : self_.book().members()) {
+  for (const member::AddressBook::Entry& entry : self_.book().members()) {
     if (entry.id == owner_.member) {
       transport_.set_hello_payload(encode_greeting(Introduction{entry}));
     } else if (const auto urls = self_.urls_of(entry); !urls.empty()) {
@@ -133,7 +133,7 @@ void PeerNetwork::update_peers() {
   if (metrics_ == nullptr) return;
   // The book also has removed members, whose failures must not keep an alert firing.
   std::set<std::uint64_t> ids;
-  for (const AddressBook::Entry& entry : self_.book().members()) {
+  for (const member::AddressBook::Entry& entry : self_.book().members()) {
     const bool current = self_.configuration().everyone().contains(entry.seat);
     if (current && entry.id != owner_.member) ids.insert(entry.id);
   }
@@ -264,7 +264,7 @@ void PeerNetwork::tick() {
   if (metrics_ == nullptr || now < next_ping_) return;
   next_ping_ = now + std::chrono::seconds(1);
   const std::string ping = encode_peer_frame(member::Ping{timed_ping_number()});
-  for (const AddressBook::Entry& peer : self_.book().members()) {
+  for (const member::AddressBook::Entry& peer : self_.book().members()) {
     if (transport_.connected(peer.id)) send_frame(peer.id, ping);
   }
 }

@@ -18,9 +18,14 @@ class AKnownBug : public testing::TestWithParam<std::size_t> {
 };
 
 TEST_P(AKnownBug, IsFoundByRandomRunsAndShrinksToAPlanThatPassesWithoutIt) {
-  const CampaignResult result = run_campaign({.seeds = max_seeds, .bug = &bug});
+  CampaignResult result = run_campaign({.seeds = max_seeds, .bug = &bug});
+  // A bug can first show through a consequence, which violates another guarantee.
+  while (result.failure && result.failure->guarantee != bug.violates) {
+    ASSERT_FALSE(run_plan(generate_plan(result.failed_seed)).failure);
+    const std::uint64_t done = result.failed_seed;
+    result = run_campaign({.first_seed = done + 1, .seeds = max_seeds - done, .bug = &bug});
+  }
   ASSERT_TRUE(result.failure);
-  ASSERT_EQ(name_of(result.failure->guarantee), name_of(bug.violates)) << result.failure->detail;
 
   const Plan shrunk = shrink_plan(generate_plan(result.failed_seed), &bug, *result.failure);
   EXPECT_LE(shrunk.steps.size(), 15u);
