@@ -143,7 +143,7 @@ TEST(PeerStarts, do_not_depend_on_the_order_of_arrival) {
     for (auto& [id, starts] : reports) {
       id = 2 + (ServerId::highest * random.between(0, 2));
       starts.resize(random.between(0, 40));
-      std::ranges::iota(starts, id);
+      std::iota(starts.begin(), starts.end(), id);
     }
     PeerStarts forward;
     PeerStarts backward;
