@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "raft/core/ensure.h"
-#include "raft/net/certificate_names.h"
+#include "raft/replica/certificate_names.h"
 
 namespace {
 

@@ -23,7 +23,10 @@ FOLDERS = {
         "wire",         # what members say to each other, as bytes
         "server",       # one server whole: node, log on disk, state machine, clients
         "coordination",  # forwarding, membership changes and hand-over, for raftd and raft::net
-        "net",          # raft::net: the event loop, the disk thread, TCP and TLS between replicas
+        "replica",      # everything that a Replica decides: no threads, sockets or clocks
+        "directory",    # a replica's files, identity and recovery
+        "transport",    # the event loop, TCP and TLS
+        "net",          # raft::net's public headers, and the threads that join those three
     ],
     "analysis": [
         "text",         # bytes as text that fits a screen
@@ -83,7 +86,7 @@ PROCESS = between("raftd/proto", "raftd/systemd")
 MAX_PROCESS_FILES = 26
 # What a folder must not include, although it comes earlier, and why.
 NOT_LINKED = [
-    (between("raftd/store", "raftd/security"), between("raft/net", "analysis/log_analysis"),
+    (between("raftd/store", "raftd/security"), between("raft/replica", "analysis/log_analysis"),
      "raft::store"),
     (between("raftd/member", "raftd/systemd"),
      between("analysis/linearizability", "analysis/log_analysis"), "raftd"),
@@ -98,6 +101,9 @@ TOUCHES_THE_SYSTEM = {"code/raft/storage/file_disk.cpp", "code/raft/storage/file
                       "code/plain/security/network.h", "code/plain/security/tls.h"}
 # These are compiled with a bare g++ command, verify together with a reader's files.
 INCLUDES_BY_FILE_NAME = ("plain", "tools/verify")
+# These public headers declare the types that every part of raft::net uses, and include only each
+# other.
+PUBLIC_TYPES = {"raft/net/replica_types.h", "raft/net/state_machine.h", "raft/net/tls.h"}
 FONTS = "docs/_static/fonts"  # the pages embed the book's
 
 SYSTEM = re.compile(r'^[ \t]*#\s*include\s*<([^>]+)>', re.MULTILINE)
@@ -171,6 +177,8 @@ def wrong_includes(file, path, outside):
     folder = folder_of(path)
     for place, header in matches(INCLUDE, file, path):
         if folder in INCLUDES_BY_FILE_NAME and is_of_the_plain_raft(file, path, header):
+            continue
+        if header in PUBLIC_TYPES and folder in between("raft/replica", "raft/transport"):
             continue
         if header in outside:
             yield f'{place}: "{header}" is {outside[header]}, which code/ must not include'

@@ -5,7 +5,7 @@ if(NOT (OPENSSL_FOUND AND Threads_FOUND AND RAFT_ASIO_INCLUDE_DIR))
   message(STATUS "No raft::net: libboost-dev or libssl-dev is missing")
   return()
 endif()
-raft_library(net FOLDERS net)
+raft_library(net FOLDERS replica directory transport net)
 target_include_directories(raft-net SYSTEM PRIVATE ${RAFT_ASIO_INCLUDE_DIR})
 target_link_libraries(raft-net PUBLIC raft-server Threads::Threads PRIVATE OpenSSL::SSL)
 
@@ -32,6 +32,6 @@ optimise(-O2 raft-net)
 set_target_properties(raft-net PROPERTIES UNITY_BUILD_MODE GROUP)
 get_target_property(net_sources raft-net SOURCES)
 set_source_files_properties(${net_sources} PROPERTIES UNITY_GROUP protocol)
-set_source_files_properties(net/event_loop.cpp net/socket.cpp PROPERTIES UNITY_GROUP asio)
-set_source_files_properties(net/replica_changes.cpp net/replica_core.cpp net/replica_peers.cpp
-  net/replica_requests.cpp PROPERTIES UNITY_GROUP core)
+set_source_files_properties(transport/event_loop.cpp transport/socket.cpp PROPERTIES UNITY_GROUP asio)
+set_source_files_properties(replica/replica_changes.cpp replica/replica_core.cpp replica/replica_peers.cpp
+  replica/replica_requests.cpp PROPERTIES UNITY_GROUP core)

@@ -12,11 +12,11 @@
 #include <system_error>
 #include <utility>
 
-#include "raft/net/log_inventory.h"
-#include "raft/net/marker_file.h"
-#include "raft/net/recovery_plan.h"
-#include "raft/net/replica_directory.h"
-#include "raft/net/small_file.h"
+#include "raft/directory/log_inventory.h"
+#include "raft/directory/marker_file.h"
+#include "raft/directory/recovery_plan.h"
+#include "raft/directory/replica_directory.h"
+#include "raft/directory/small_file.h"
 
 namespace raft::net {
 namespace {

@@ -13,20 +13,20 @@
 #include <vector>
 
 #include "raft/core/ensure.h"
-#include "raft/net/address.h"
-#include "raft/net/disk_thread.h"
-#include "raft/net/event_loop.h"
-#include "raft/net/id_table.h"
-#include "raft/net/peer_transport.h"
-#include "raft/net/pending_requests.h"
-#include "raft/net/record_files.h"
-#include "raft/net/replica_admission.h"
-#include "raft/net/replica_core.h"
-#include "raft/net/replica_directory.h"
-#include "raft/net/replica_files.h"
+#include "raft/directory/disk_thread.h"
+#include "raft/directory/record_files.h"
+#include "raft/directory/replica_directory.h"
+#include "raft/directory/replica_files.h"
+#include "raft/net/replica_hello.h"
 #include "raft/net/replica_options.h"
-#include "raft/net/replica_tls.h"
 #include "raft/net/request_queue.h"
+#include "raft/replica/id_table.h"
+#include "raft/replica/pending_requests.h"
+#include "raft/replica/replica_core.h"
+#include "raft/transport/event_loop.h"
+#include "raft/transport/peer_transport.h"
+#include "raft/transport/replica_tls.h"
+#include "raft/transport/resolver.h"
 
 namespace raft::net {
 namespace {

@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <system_error>
 
-#include "raft/net/replica_directory.h"
-#include "raft/net/replica_membership.h"
+#include "raft/directory/replica_directory.h"
+#include "raft/replica/replica_membership.h"
 
 namespace raft::net {
 namespace {

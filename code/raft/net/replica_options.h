@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "raft/net/address.h"
-#include "raft/net/replica_core.h"
 #include "raft/net/replica_types.h"
+#include "raft/replica/replica_core.h"
+#include "raft/transport/resolver.h"
 
 namespace raft::net {
 

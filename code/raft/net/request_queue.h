@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "raft/core/move_only_function.h"
-#include "raft/net/pending_requests.h"
+#include "raft/replica/pending_requests.h"
 
 namespace raft::net {
 

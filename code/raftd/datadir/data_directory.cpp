@@ -5,9 +5,9 @@
 #include <string_view>
 #include <utility>
 
-#include "raft/net/incarnations_file.h"
-#include "raft/net/log_inventory.h"
-#include "raft/net/marker_file.h"
+#include "raft/directory/incarnations_file.h"
+#include "raft/directory/log_inventory.h"
+#include "raft/directory/marker_file.h"
 #include "raft/storage/snapshot_file.h"
 #include "raftd/datadir/directories.h"
 #include "raftd/datadir/migration_hint.h"

@@ -12,7 +12,7 @@
 #include <optional>
 #include <string>
 
-#include "raft/net/record_files.h"
+#include "raft/directory/record_files.h"
 #include "raft/storage/file_disk.h"
 #include "raftd/datadir/identity.h"
 

@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
+#include "raft/directory/incarnations_file.h"
+#include "raft/directory/marker_file.h"
 #include "raft/membership/configuration.h"
-#include "raft/net/incarnations_file.h"
-#include "raft/net/marker_file.h"
 #include "raft/storage/file_disk.h"
 #include "raft/storage/manifest.h"
 #include "raft/storage/saved_state.h"

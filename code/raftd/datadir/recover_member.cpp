@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <random>
 
-#include "raft/net/marker_file.h"
+#include "raft/directory/marker_file.h"
 #include "raft/storage/simulated_disk.h"
 #include "raftd/datadir/data_directory.h"
 

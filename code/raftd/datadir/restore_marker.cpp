@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/net/marker_file.h"
+#include "raft/directory/marker_file.h"
 #include "raftd/datadir/data_directory.h"
 #include "raftd/datadir/small_file.h"
 

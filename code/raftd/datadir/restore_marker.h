@@ -2,7 +2,7 @@
 /// @file
 /// Keeps a member from starting empty after `raftd snapshot restore` has failed or was killed. The
 /// data directory has the file `restoring` until it has an identity. Before that file can be
-/// created, a marker beside the directory (net/marker_file.h) takes its place.
+/// created, a marker beside the directory (directory/marker_file.h) takes its place.
 
 #include <expected>
 #include <string>

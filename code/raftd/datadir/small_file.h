@@ -2,7 +2,7 @@
 /// @file
 /// Makes the functions for small files available in namespace `service`.
 
-#include "raft/net/small_file.h"
+#include "raft/directory/small_file.h"
 
 namespace raft::service {
 

@@ -6,7 +6,7 @@
 #include <mutex>
 #include <vector>
 
-#include "raft/net/event_loop.h"
+#include "raft/transport/event_loop.h"
 #include "raftd/http/http_listener.h"
 #include "raftd/runtime/runtime.h"
 

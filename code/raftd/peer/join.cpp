@@ -12,8 +12,8 @@
 
 #include "analysis/text/readable.h"
 #include "raft/core/roster.h"
-#include "raft/net/event_loop.h"
-#include "raft/net/peer_transport.h"
+#include "raft/transport/event_loop.h"
+#include "raft/transport/peer_transport.h"
 #include "raftd/peer/peer_access.h"
 #include "raftd/peer/peer_protocol.h"
 #include "raftd/peer/peer_tls.h"

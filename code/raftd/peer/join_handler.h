@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "raft/net/peer_transport.h"
+#include "raft/transport/peer_transport.h"
 #include "raftd/member/member.h"
 #include "raftd/peer/peer_protocol.h"
 

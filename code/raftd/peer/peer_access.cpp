@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/net/certificate_names.h"
+#include "raft/replica/certificate_names.h"
 
 namespace raft::service {
 

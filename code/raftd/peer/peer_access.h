@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/net/peer_transport.h"
+#include "raft/transport/peer_transport.h"
 #include "raftd/member/member.h"
 #include "raftd/tls/tls_files.h"
 

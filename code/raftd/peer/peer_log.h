@@ -9,8 +9,8 @@
 #include <set>
 #include <string>
 
-#include "raft/net/handshake.h"
-#include "raft/net/peer_transport.h"
+#include "raft/transport/handshake.h"
+#include "raft/transport/peer_transport.h"
 #include "raftd/member/address_book.h"
 
 namespace raft::service {

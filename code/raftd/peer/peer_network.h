@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "raft/net/event_loop.h"
-#include "raft/net/peer_transport.h"
+#include "raft/transport/event_loop.h"
+#include "raft/transport/peer_transport.h"
 #include "raftd/member/member.h"
 #include "raftd/peer/join_handler.h"
 #include "raftd/peer/peer_log.h"

@@ -1,6 +1,6 @@
 #pragma once
 /// @file
-/// What raftd sends over the peer transport (net/peer_transport.h). Structs are encoded as in
+/// What raftd sends over the peer transport (transport/peer_transport.h). Structs are encoded as in
 /// store/fields_as_bytes.h.
 ///
 ///     hello payload := Greeting

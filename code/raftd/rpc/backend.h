@@ -13,7 +13,7 @@
 #include <type_traits>
 #include <utility>
 
-#include "raft/net/event_loop.h"
+#include "raft/transport/event_loop.h"
 #include "raftd/listener/client_call.h"
 #include "raftd/listener/fair_shares.h"
 #include "raftd/member/member.h"

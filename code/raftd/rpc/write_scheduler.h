@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/net/event_loop.h"
+#include "raft/transport/event_loop.h"
 
 namespace raft::service {
 

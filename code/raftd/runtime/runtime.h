@@ -14,9 +14,9 @@
 #include <utility>
 #include <vector>
 
-#include "raft/net/disk_thread.h"
-#include "raft/net/event_loop.h"
-#include "raft/net/record_files.h"
+#include "raft/directory/disk_thread.h"
+#include "raft/directory/record_files.h"
+#include "raft/transport/event_loop.h"
 #include "raftd/auth/tokens.h"
 #include "raftd/base/throttled_warning.h"
 #include "raftd/datadir/member_settings.h"

@@ -21,7 +21,7 @@
 #include <utility>
 
 #include "raft/core/ensure.h"
-#include "raft/net/marker_file.h"
+#include "raft/directory/marker_file.h"
 
 namespace raft::service {
 namespace {

@@ -12,8 +12,8 @@
 #include <string>
 #include <vector>
 
-#include "raft/net/address.h"
-#include "raft/net/certificate_names.h"
+#include "raft/replica/certificate_names.h"
+#include "raft/transport/resolver.h"
 #include "raftd/tls/caller_rules.h"
 
 namespace raft::service {

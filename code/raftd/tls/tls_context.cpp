@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/net/tls_context.h"
+#include "raft/transport/tls_context.h"
 #include "raftd/tls/caller_rules.h"
 #include "raftd/tls/tls_versions.h"
 

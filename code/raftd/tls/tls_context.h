@@ -9,8 +9,8 @@
 #include <memory>
 #include <string>
 
-#include "raft/net/certificate_dates.h"
-#include "raft/net/pem.h"
+#include "raft/transport/certificate_dates.h"
+#include "raft/transport/pem.h"
 #include "raftd/tls/tls_files.h"
 
 namespace raft::service {

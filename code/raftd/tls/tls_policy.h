@@ -10,7 +10,7 @@
 #include <string_view>
 #include <thread>
 
-#include "raft/net/tls_reloader.h"
+#include "raft/transport/tls_reloader.h"
 #include "raftd/tls/tls_context.h"
 #include "raftd/tls/tls_files.h"
 

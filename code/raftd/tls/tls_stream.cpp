@@ -7,7 +7,7 @@
 #include <cerrno>
 
 #include "raft/core/ensure.h"
-#include "raft/net/tls_context.h"
+#include "raft/transport/tls_context.h"
 #include "raftd/tls/caller_rules.h"
 #include "raftd/tls/tls_policy.h"
 

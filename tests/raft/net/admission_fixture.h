@@ -15,7 +15,7 @@
 
 #include "raft/coordination/admission.h"
 #include "raft/core/random.h"
-#include "raft/net/replica_membership.h"
+#include "raft/replica/replica_membership.h"
 
 namespace raft::net::admission_fixture {
 

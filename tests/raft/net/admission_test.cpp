@@ -11,7 +11,7 @@
 #include <utility>
 
 #include "raft/net/admission_fixture.h"
-#include "raft/net/replica_admission.h"
+#include "raft/replica/replica_admission.h"
 
 namespace raft::net::admission_test {
 namespace {

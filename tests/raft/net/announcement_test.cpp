@@ -10,8 +10,8 @@
 #include <optional>
 #include <string>
 
-#include "raft/net/handshake.h"
-#include "raft/net/replica_membership.h"
+#include "raft/replica/replica_membership.h"
+#include "raft/transport/handshake.h"
 
 namespace raft::net::announcement_test {
 namespace {

@@ -12,7 +12,7 @@
 #include <string>
 #include <utility>
 
-#include "raft/net/pem.h"
+#include "raft/transport/pem.h"
 
 namespace raft::net::fixtures {
 

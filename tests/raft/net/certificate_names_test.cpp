@@ -1,4 +1,4 @@
-#include "raft/net/certificate_names.h"
+#include "raft/replica/certificate_names.h"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 /// @file
 /// The disk thread stops at its first failure, also for operations that were already queued.
 
-#include "raft/net/disk_thread.h"
+#include "raft/directory/disk_thread.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>

@@ -1,7 +1,7 @@
 /// @file
 /// The order of tasks, ticks and turns, and what stop() does with pending tasks.
 
-#include "raft/net/event_loop.h"
+#include "raft/transport/event_loop.h"
 
 #include <gtest/gtest.h>
 

@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <map>
 
-#include "raft/net/replica_membership.h"
+#include "raft/replica/replica_membership.h"
 
 namespace raft::net::founding_test {
 namespace {

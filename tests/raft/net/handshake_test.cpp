@@ -1,14 +1,14 @@
 /// @file
 /// The bytes of the handshake, version negotiation, and address syntax.
 
-#include "raft/net/handshake.h"
+#include "raft/transport/handshake.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
-#include "raft/net/address.h"
-#include "raft/net/grpc_refusal.h"
+#include "raft/transport/grpc_refusal.h"
+#include "raft/transport/resolver.h"
 
 namespace raft::net::handshake_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "raft/net/id_table.h"
+#include "raft/replica/id_table.h"
 
 #include <gtest/gtest.h>
 

@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "raft/core/random.h"
-#include "raft/net/handshake.h"
+#include "raft/transport/handshake.h"
 
 namespace raft::net::incarnations_test {
 namespace {

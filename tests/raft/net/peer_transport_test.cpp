@@ -1,7 +1,7 @@
 /// @file
 /// The peer transport on loopback, against itself and against raw sockets.
 
-#include "raft/net/peer_transport.h"
+#include "raft/transport/peer_transport.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -17,7 +17,7 @@
 
 #include "raft/core/random.h"
 #include "raft/net/fixtures.h"
-#include "raft/net/socket.h"
+#include "raft/transport/socket.h"
 #include "raft/wire/framing.h"
 
 namespace raft::net::peer_transport_test {

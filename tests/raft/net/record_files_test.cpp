@@ -1,7 +1,7 @@
 /// @file
-/// The file `starts` (net/record_files.h).
+/// The file `starts` (directory/record_files.h).
 
-#include "raft/net/record_files.h"
+#include "raft/directory/record_files.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -14,7 +14,7 @@
 
 #include "raft/core/checksum.h"
 #include "raft/net/fixtures.h"
-#include "raft/net/replica_membership.h"
+#include "raft/replica/replica_membership.h"
 
 namespace raft::net::record_files_test {
 namespace {

@@ -16,10 +16,10 @@
 
 #include "raft/core/checksum.h"
 #include "raft/net/fixtures.h"
-#include "raft/net/peer_transport.h"
 #include "raft/net/replica.h"
 #include "raft/storage/disk.h"
 #include "raft/storage/segment.h"
+#include "raft/transport/peer_transport.h"
 
 namespace raft::net::recovery_test {
 namespace {

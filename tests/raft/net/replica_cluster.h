@@ -16,8 +16,8 @@
 #include <vector>
 
 #include "raft/core/random.h"
-#include "raft/net/replica_core.h"
-#include "raft/net/replica_membership.h"
+#include "raft/replica/replica_core.h"
+#include "raft/replica/replica_membership.h"
 #include "raft/storage/simulated_disk.h"
 
 namespace raft::net::replica_cluster {

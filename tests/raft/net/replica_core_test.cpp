@@ -1,7 +1,7 @@
 /// @file
 /// Specific cases for clusters of ReplicaCore. tests/raft/replica_sim/ injects random faults.
 
-#include "raft/net/replica_core.h"
+#include "raft/replica/replica_core.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -12,8 +12,8 @@
 #include <string_view>
 
 #include "raft/net/fixtures.h"
-#include "raft/net/peer_transport.h"
 #include "raft/net/replica.h"
+#include "raft/transport/peer_transport.h"
 
 namespace raft::net::fixtures {
 

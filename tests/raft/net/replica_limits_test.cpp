@@ -14,9 +14,9 @@
 #include <utility>
 
 #include "raft/net/fixtures.h"
-#include "raft/net/peer_transport.h"
-#include "raft/net/pending_requests.h"
 #include "raft/net/replica.h"
+#include "raft/replica/pending_requests.h"
+#include "raft/transport/peer_transport.h"
 
 namespace raft::net::replica_limits_test {
 namespace {

@@ -1,7 +1,7 @@
 /// @file
 /// The bytes of a follower's backlog notice, and of a report of the members.
 
-#include "raft/net/replica_message.h"
+#include "raft/replica/replica_message.h"
 
 #include <gtest/gtest.h>
 

@@ -16,8 +16,8 @@
 #include <type_traits>
 #include <vector>
 
+#include "raft/directory/replica_directory.h"
 #include "raft/net/fixtures.h"
-#include "raft/net/replica_directory.h"
 #include "raft/net/replica_fixture.h"
 
 namespace raft::net::replica_test {

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "raft/core/random.h"
-#include "raft/net/replica_membership.h"
+#include "raft/replica/replica_membership.h"
 
 namespace raft::net::starts_test {
 namespace {

@@ -1,7 +1,7 @@
 /// @file
 /// Renewed certificate files and warnings of their expiry, alone and in running replicas.
 
-#include "raft/net/tls_reloader.h"
+#include "raft/transport/tls_reloader.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -15,9 +15,9 @@
 
 #include "raft/net/certificate_authority.h"
 #include "raft/net/fixtures.h"
-#include "raft/net/peer_transport.h"
 #include "raft/net/replica.h"
-#include "raft/net/replica_tls.h"
+#include "raft/transport/peer_transport.h"
+#include "raft/transport/replica_tls.h"
 
 namespace raft::net::tls_reloader_test {
 namespace {

@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "raft/net/incarnations_file.h"
-#include "raft/net/recovery_plan.h"
+#include "raft/directory/incarnations_file.h"
+#include "raft/directory/recovery_plan.h"
 #include "raft/replica_sim/simulated_replicas.h"
 #include "raft/storage/recovery.h"
 #include "raft/storage/snapshot_recovery.h"

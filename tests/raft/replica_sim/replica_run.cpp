@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "analysis/linearizability/linearizability.h"
-#include "raft/net/replica_membership.h"
+#include "raft/replica/replica_membership.h"
 #include "raft/replica_sim/simulated_replicas.h"
 #include "sim/member_sim/faults.h"
 

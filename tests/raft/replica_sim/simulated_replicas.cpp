@@ -6,7 +6,7 @@
 #include <variant>
 
 #include "raft/background/key_value_store.h"
-#include "raft/net/replica_membership.h"
+#include "raft/replica/replica_membership.h"
 
 namespace raft::replica_sim {
 namespace {

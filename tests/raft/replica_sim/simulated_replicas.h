@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/net/replica_core.h"
+#include "raft/replica/replica_core.h"
 #include "sim/member_sim/environment.h"
 
 namespace raft::replica_sim {

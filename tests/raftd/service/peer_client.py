@@ -1,4 +1,4 @@
-"""A minimal client of raftd's peer protocol (code/raft/net/handshake.h, code/raftd/peer/)."""
+"""A minimal client of raftd's peer protocol (code/raft/transport/handshake.h, code/raftd/peer/)."""
 
 import socket
 import ssl

@@ -10,8 +10,8 @@
 #include <thread>
 
 #include "echo.h"
-#include "raft/net/event_loop.h"
-#include "raft/net/socket.h"
+#include "raft/transport/event_loop.h"
+#include "raft/transport/socket.h"
 
 namespace {
 
