@@ -49,6 +49,12 @@ struct Reconfigure {
   Roster newcomers = {};
 };
 
+/// These new voters must not get their vote yet, although they may have the whole log. The others
+/// may again.
+struct HoldPromotion {
+  ServerSet servers;
+};
+
 /// A leader appends a no-op. In an idle cluster, only a write can reveal that its disk hangs.
 struct AppendNoOp {};
 

@@ -98,6 +98,7 @@ void Raft::continue_catch_up(ServerId server) {
 void Raft::continue_change() {
   for (const CatchUp& catch_up : pending_change->new_voters) {
     if (!catch_up.ready(settings.timing.election_timeout_min)) return;
+    if (pending_change->held.contains(catch_up.server)) return;
   }
   // If only one voter differs, every old majority overlaps every new one.
   const ServerSet current = configuration().voters;

@@ -69,6 +69,10 @@ void Raft::handle(const Reconfigure& request) {
   answer(request.ticket, effects->answer);
 }
 
+void Raft::handle(HoldPromotion request) {
+  if (pending_change) pending_change->held = request.servers;
+}
+
 void Raft::handle(const TransferLeadership& request) {
   answer(request.ticket, transfer_leadership(request.to));
 }

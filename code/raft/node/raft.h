@@ -43,6 +43,7 @@ struct PendingChange {
   Configuration next;
   std::vector<CatchUp> new_voters = {};
   std::uint32_t ticks = 0;  ///< since the change began
+  ServerSet held = {};      ///< the new voters that the driver does not consider ready
 };
 
 /// A read that waits to learn its read index: the entry to apply before serving it.
@@ -173,6 +174,7 @@ struct Raft {
   void handle(AppendNoOp);
   void handle(const Read& request);
   void handle(const Reconfigure& request);
+  void handle(HoldPromotion request);
   void handle(const TransferLeadership& request);
   void handle(const Written& report);
   void handle(const SnapshotTaken& report);
