@@ -9,9 +9,11 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <chrono>
 #include <future>
 #include <memory>
 #include <system_error>
+#include <thread>
 
 #include "raft/storage/file_disk_system.h"
 
@@ -26,6 +28,9 @@ std::string_view remedy_for(int error) {
       return "; free some disk space and restart";
     case EFBIG:
       return "; raise the file size limit (ulimit -f) and restart";
+    case EMFILE:
+    case ENFILE:
+      return "; close some files, or raise the limit on open files (ulimit -n)";
     case EROFS:
       return "; remount the file system read-write";
     case EACCES:
@@ -68,6 +73,9 @@ std::expected<void, DiskError> make_directory(const std::string& directory) {
   return std::unexpected(system_error("sync the parent directory of", directory, errno));
 }
 
+// A long log has more segments than a process has descriptors.
+constexpr std::size_t max_open_files = 8;
+
 constexpr std::size_t huge_page = std::size_t{2} << 20;
 
 // The system finds and clears a page when it is first touched. That can take longer than all the
@@ -77,7 +85,12 @@ std::shared_future<void> prepare_pages([[maybe_unused]] std::span<char> memory) 
 #if defined(MADV_POPULATE_WRITE)
   ::madvise(memory.data(), memory.size(), MADV_HUGEPAGE);
   const std::span<char> ahead = memory.subspan(2 * huge_page);
-  return std::async([ahead] { ::madvise(ahead.data(), ahead.size(), MADV_POPULATE_WRITE); });
+  try {
+    return std::async(std::launch::async,
+                      [ahead] { ::madvise(ahead.data(), ahead.size(), MADV_POPULATE_WRITE); });
+  } catch (const std::exception&) {
+    return {};  // no thread is available
+  }
 #else
   return {};
 #endif
@@ -89,27 +102,33 @@ Descriptor::~Descriptor() {
   if (open()) ::close(number_);
 }
 
+void FileDisk::Unlock::operator()(Descriptor* directory) const {
+  const std::unique_ptr<Descriptor> owned(directory);
+  if (::getpid() == owner) ::flock(owned->number(), LOCK_UN);
+}
+
 std::expected<FileDisk, DiskError> FileDisk::open(const std::string& directory) {
   if (const auto made = make_directory(directory); !made) return std::unexpected(made.error());
   auto opened = open_directory(directory);
   if (!opened) return std::unexpected(opened.error());
-  if (::flock(opened->number(), LOCK_EX | LOCK_NB) != 0) {
+  Directory locked(new Descriptor(std::move(*opened)), {::getpid()});
+  if (::flock(locked->number(), LOCK_EX | LOCK_NB) != 0) {
     if (errno != EWOULDBLOCK) {
       return std::unexpected(system_error("lock the directory", directory, errno));
     }
     return std::unexpected(DiskError{"another process uses the directory " + directory +
                                      "; stop that process, or use another directory"});
   }
-  if (::faccessat(opened->number(), ".", W_OK, 0) != 0) {
+  if (::faccessat(locked->number(), ".", W_OK, 0) != 0) {
     return std::unexpected(system_error("write to the directory", directory, errno));
   }
-  return FileDisk(directory, std::move(*opened), true);
+  return FileDisk(directory, std::move(locked), true);
 }
 
 std::expected<FileDisk, DiskError> FileDisk::open_to_read(const std::string& directory) {
   auto opened = open_directory(directory);
   if (!opened) return std::unexpected(opened.error());
-  return FileDisk(directory, std::move(*opened), false);
+  return FileDisk(directory, Directory(new Descriptor(std::move(*opened)), {}), false);
 }
 
 std::vector<DiskCompletion> FileDisk::perform(std::span<const DiskOperation> operations) {
@@ -129,16 +148,19 @@ std::vector<DiskCompletion> FileDisk::perform(std::span<const DiskOperation> ope
 }
 
 FileDisk::Done FileDisk::perform(const Create& work) {
-  constexpr int exclusive = O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC;
-  Descriptor file(::openat(opened_.number(), work.file.c_str(), exclusive, 0600));
+  // Unsynced files stay open, because a later descriptor might not report their write errors.
+  if (files_.size() >= max_open_files) {
+    std::erase_if(files_, [](const auto& entry) { return entry.second.synced; });
+  }
+  Descriptor file = open_file(work.file, O_RDWR | O_CREAT | O_EXCL);
   if (!file.open()) return failed("create", work.file);
   // Says at once if the disk is full.
   if (work.size > 0 && !allocate_file_space(file.number(), work.size)) {
     const auto no_room = failed("allocate space for", work.file);
-    ::unlinkat(opened_.number(), work.file.c_str(), 0);
+    ::unlinkat(opened_->number(), work.file.c_str(), 0);
     return no_room;
   }
-  files_[work.file] = std::move(file);
+  files_[work.file] = {.descriptor = std::move(file)};
   return {};
 }
 
@@ -179,11 +201,12 @@ FileDisk::Done FileDisk::perform(const Sync& work) {
   const auto descriptor = writable(work.file);
   if (!descriptor) return std::unexpected(descriptor.error());
   if (!sync_file_data(*descriptor)) return failed("sync", work.file);
+  files_[work.file].synced = true;
   return {};
 }
 
 FileDisk::Done FileDisk::perform(const Rename& work) {
-  const int in = opened_.number();
+  const int in = opened_->number();
   if (::renameat(in, work.file.c_str(), in, work.to.c_str()) != 0) {
     return failed("rename", work.file);
   }
@@ -196,13 +219,13 @@ FileDisk::Done FileDisk::perform(const Rename& work) {
 }
 
 FileDisk::Done FileDisk::perform(const Remove& work) {
-  if (::unlinkat(opened_.number(), work.file.c_str(), 0) != 0) return failed("remove", work.file);
+  if (::unlinkat(opened_->number(), work.file.c_str(), 0) != 0) return failed("remove", work.file);
   files_.erase(work.file);
   return {};
 }
 
 FileDisk::Done FileDisk::perform(const SyncDirectory&) {
-  if (!sync_directory_entries(opened_.number())) return failed("sync the directory", ".");
+  if (!sync_directory_entries(opened_->number())) return failed("sync the directory", ".");
   return {};
 }
 
@@ -214,12 +237,27 @@ FileDisk::Done FileDisk::perform(const Read& work) {
 }
 
 std::expected<int, DiskError> FileDisk::writable(const std::string& file) {
-  Descriptor& held = files_[file];
-  if (!held.open()) {
-    held = Descriptor(::openat(opened_.number(), file.c_str(), O_RDWR | O_CLOEXEC));
+  OpenFile& held = files_[file];
+  if (!held.descriptor.open()) held.descriptor = open_file(file, O_RDWR);
+  if (!held.descriptor.open()) return failed("open", file);
+  held.synced = false;
+  return held.descriptor.number();
+}
+
+Descriptor FileDisk::open_file(const std::string& file, int flags) const {
+  while (true) {
+    Descriptor opened(::openat(opened_->number(), file.c_str(), flags | O_CLOEXEC, 0600));
+    if (opened.open() || !should_retry_open()) return opened;
   }
-  if (!held.open()) return failed("open", file);
-  return held.number();
+}
+
+// Call it after a failed open. If it returns false, errno is unchanged.
+bool FileDisk::should_retry_open() const {
+  const int error = errno;
+  const bool retry = (error == EMFILE || error == ENFILE) && keep_waiting_ && keep_waiting_();
+  if (retry) std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  errno = error;
+  return retry;
 }
 
 std::unexpected<DiskError> FileDisk::failed(std::string_view what, const std::string& file) const {
@@ -231,7 +269,8 @@ std::unexpected<DiskError> FileDisk::failed(std::string_view what, const std::st
 
 std::expected<std::vector<std::string>, DiskError> FileDisk::list() const {
   const auto close = [](DIR* stream) { ::closedir(stream); };
-  const std::unique_ptr<DIR, decltype(close)> stream(::opendir(directory_.c_str()), close);
+  std::unique_ptr<DIR, decltype(close)> stream(::opendir(directory_.c_str()), close);
+  while (!stream && should_retry_open()) stream.reset(::opendir(directory_.c_str()));
   if (!stream) return failed("list", ".");
   std::vector<std::string> names;
   while (true) {
@@ -248,13 +287,13 @@ std::expected<std::vector<std::string>, DiskError> FileDisk::list() const {
 
 std::expected<std::uint64_t, DiskError> FileDisk::size(const std::string& file) const {
   struct stat found = {};
-  if (::fstatat(opened_.number(), file.c_str(), &found, 0) != 0) return failed("read", file);
+  if (::fstatat(opened_->number(), file.c_str(), &found, 0) != 0) return failed("read", file);
   return static_cast<std::uint64_t>(found.st_size);
 }
 
 std::expected<void, DiskError> FileDisk::read_into(std::span<char> into, const std::string& file,
                                                    std::uint64_t offset) const {
-  const Descriptor opened(::openat(opened_.number(), file.c_str(), O_RDONLY | O_CLOEXEC));
+  const Descriptor opened = open_file(file, O_RDONLY);
   if (!opened.open()) return failed("read", file);
   while (!into.empty()) {
     const ssize_t got =

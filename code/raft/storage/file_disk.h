@@ -5,9 +5,12 @@
 /// they hold, before the first batch is written to it, so that `fdatasync` has data to write and no
 /// more.
 
+#include <sys/types.h>
+
 #include <cstddef>
 #include <cstdint>
 #include <expected>
+#include <functional>
 #include <map>
 #include <memory>
 #include <span>
@@ -42,10 +45,18 @@ class Descriptor {
 class FileDisk final : public DiskReader {
  public:
   /// Takes the directory for this process alone, until the disk goes; makes it if it is not there.
+  /// A forked child neither keeps the directory locked after that, nor unlocks it before.
   /// An error if another process has it, or if it cannot be written to. Nothing is changed in it.
   static std::expected<FileDisk, DiskError> open(const std::string& directory);
   /// Only looks at the directory, even while another process has it. Operations fail.
   static std::expected<FileDisk, DiskError> open_to_read(const std::string& directory);
+
+  /// From now on, operations and reads wait and retry while the process or the system is out of
+  /// file descriptors. They call `keep_waiting` before each pause of 10 ms, and fail once it
+  /// returns false. By default they fail at once. Either way, a failed open has changed nothing.
+  void wait_for_descriptors(std::function<bool()> keep_waiting) {
+    keep_waiting_ = std::move(keep_waiting);
+  }
 
   /// Performs operations until one fails; those behind it are not done. One completion for each.
   std::vector<DiskCompletion> perform(std::span<const DiskOperation> operations);
@@ -62,7 +73,19 @@ class FileDisk final : public DiskReader {
  private:
   using Done = std::expected<void, DiskError>;
 
-  FileDisk(std::string directory, Descriptor opened, bool writes)
+  // A forked child shares the directory's lock, so closing our descriptor would not release it.
+  struct Unlock {
+    pid_t owner;  // a child that runs destructors must leave the lock to its parent
+    void operator()(Descriptor* directory) const;
+  };
+  using Directory = std::unique_ptr<Descriptor, Unlock>;
+
+  struct OpenFile {
+    Descriptor descriptor;
+    bool synced = false;
+  };
+
+  FileDisk(std::string directory, Directory opened, bool writes)
       : directory_(std::move(directory)), opened_(std::move(opened)), writes_(writes) {}
 
   Done perform(const Create& work);
@@ -75,13 +98,16 @@ class FileDisk final : public DiskReader {
   Done perform(const Read& work);
   Done put(const std::string& file, std::uint64_t offset, std::string_view bytes);
   std::expected<int, DiskError> writable(const std::string& file);
+  Descriptor open_file(const std::string& file, int flags) const;
+  bool should_retry_open() const;
   std::unexpected<DiskError> failed(std::string_view what, const std::string& file) const;
 
   std::string directory_;
-  Descriptor opened_;  // the directory
+  Directory opened_;
   bool writes_;
-  std::string read_;                         // by the operation under way
-  std::map<std::string, Descriptor> files_;  // those that were written to
+  std::string read_;                       // by the operation under way
+  std::map<std::string, OpenFile> files_;  // those that were written to
+  std::function<bool()> keep_waiting_;
 };
 
 }  // namespace raft::storage

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <new>
 #include <utility>
 
 #include "raft/storage/encoding.h"
@@ -22,6 +23,8 @@ bool enqueue_frame(std::string_view head, std::string_view body, std::size_t lim
                    std::string& queue) {
   const std::size_t size = head.size() + body.size();
   if (queue.size() >= limit || size > std::numeric_limits<std::uint32_t>::max()) return false;
+  const std::size_t needed = queue.size() + sizeof(std::uint32_t) + size;
+  if (needed > queue.capacity()) queue.reserve(std::max(needed, 2 * queue.capacity()));
   storage::Encoder out(queue);
   out.u32(static_cast<std::uint32_t>(size));
   out.bytes(head);
@@ -86,11 +89,23 @@ void Connection::receive(std::string_view bytes) {
   }
   if (refusal_) {
     refuse_grpc(bytes);
-  } else {
-    reader_.add(bytes);
+  } else if (buffer(bytes)) {
     deliver_frames();
   }
   if (!intact) fail({.reason = intact.error()});
+  const bool is_partial = socket_ && established_ && !reader_.unread().empty();
+  if (is_partial && handlers_.on_partial_frame) handlers_.on_partial_frame();
+}
+
+// Closes the connection if the bytes do not fit in memory.
+bool Connection::buffer(std::string_view bytes) {
+  try {
+    reader_.add(bytes);
+    return true;
+  } catch (const std::bad_alloc&) {
+    fail({.reason = "not enough memory for an incoming frame"});
+    return false;
+  }
 }
 
 void Connection::deliver_frames() {
@@ -133,6 +148,10 @@ void Connection::refuse_grpc(std::string_view bytes) {
 bool Connection::send(std::string_view head, std::string_view body) {
   const std::size_t unsent = std::min(sending_.size() - sent_, max_queued_bytes_);
   return socket_ && enqueue_frame(head, body, max_queued_bytes_ - unsent, queued_);
+}
+
+bool Connection::send_reliably(std::string_view head, std::string_view body) {
+  return socket_ && enqueue_frame(head, body, std::numeric_limits<std::size_t>::max(), queued_);
 }
 
 // The bytes to write next, or none.

@@ -21,17 +21,18 @@
 namespace raft::net {
 
 /// Appends one frame made of `head` and `body`, unless `queue` already has `limit` bytes. Returns
-/// whether it did.
+/// whether it did. If it throws std::bad_alloc, `queue` is unchanged.
 bool enqueue_frame(std::string_view head, std::string_view body, std::size_t limit,
                    std::string& queue);
 
 /// Belongs to the loop's thread. Starts with the small limits and the deadline of a handshake.
 class Connection : public std::enable_shared_from_this<Connection> {
  public:
-  /// Never called from within a method of the connection. Both may close and release it.
+  /// Never called from within a method of the connection. Each may close and release it.
   struct Handlers {
     std::function<void(std::string_view)> on_frame = {};
     std::function<void(const Failure&)> on_failure = {};  ///< at most once
+    std::function<void()> on_partial_frame = {};          ///< may be empty
   };
 
   /// Create it with std::make_shared. `options` must outlive it.
@@ -44,6 +45,10 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void establish(std::uint32_t max_frame_bytes, std::size_t max_queued_bytes);
   /// Queues a frame until flush(). Returns false if the queue is full.
   bool send(std::string_view head, std::string_view body = {});
+  /// Like send(), even if the queue is full.
+  bool send_reliably(std::string_view head, std::string_view body = {});
+  /// Whether the socket has refused bytes that are still unsent.
+  bool congested() const { return blocked_; }
   /// Queues the output of enqueue_frame().
   void send_framed(std::string_view frames) { queued_ += frames; }
   /// Writes what the socket takes now, and the rest when it becomes writable.
@@ -56,6 +61,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
  private:
   void receive(std::string_view bytes);
   void detect_tls(std::string_view bytes);
+  bool buffer(std::string_view bytes);
   void deliver_frames();
   void reject_stream();
   void refuse_grpc(std::string_view bytes);

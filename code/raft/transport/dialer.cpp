@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <new>
 #include <utility>
 
 namespace raft::net {
@@ -22,6 +23,11 @@ bool Dialer::send(std::string_view head, std::string_view body) {
   return state_ != State::waiting && enqueue_frame(head, body, options_.max_queued_bytes, pending_);
 }
 
+bool Dialer::send_reliably(std::string_view frame) {
+  if (connected()) return connection_->send_reliably(frame);
+  return state_ != State::waiting && enqueue_frame(frame, {}, SIZE_MAX, pending_);
+}
+
 void Dialer::flush() {
   if (connected()) connection_->flush();
 }
@@ -33,9 +39,7 @@ void Dialer::update_announcement() {
 }
 
 void Dialer::send_announcement(std::string announcement) {
-  std::string frame;
-  enqueue_frame(announcement_prefix, announcement, SIZE_MAX, frame);
-  connection_->send_framed(frame);
+  connection_->send_reliably(announcement_prefix, announcement);
   sent_announcement_ = std::move(announcement);
 }
 
@@ -103,7 +107,11 @@ void Dialer::start_handshake() {
   if (options_.tls && !plaintext_) {
     TlsContext context = options_.tls();
     if (!context) return address_failed({.reason = "no TLS certificate is available"});
-    tls = TlsSession::client(std::move(context), host_);
+    try {
+      tls = TlsSession::client(std::move(context), host_);
+    } catch (const std::bad_alloc&) {
+      return address_failed({.reason = "not enough memory for a TLS session"});
+    }
   }
   Connection::Handlers handlers;
   handlers.on_frame = [this](std::string_view frame) {

@@ -44,6 +44,9 @@ class Dialer {
   /// Queues a frame, also during an attempt. Returns false between attempts or if the queue is
   /// full.
   bool send(std::string_view head, std::string_view body);
+  /// Like send(), even if the queue is full.
+  bool send_reliably(std::string_view frame);
+  bool congested() const { return connected() && connection_->congested(); }
   void flush();
   /// Queues the announcement if it has changed, even if the queue is full.
   void update_announcement();

@@ -1,6 +1,7 @@
 #include "raft/transport/peer_transport.h"
 
 #include <algorithm>
+#include <new>
 #include <random>
 #include <set>
 #include <utility>
@@ -47,6 +48,7 @@ class PeerTransport::Impl {
   void dial(std::uint64_t peer, const std::vector<std::string>& addresses);
   void accept(std::unique_ptr<Socket> socket);
   void receive(ConnectionId id, std::string_view frame);
+  void receive_partial_frame(ConnectionId id);
   void receive_hello(Accepted& accepted, std::string_view frame);
   void receive_announcement(Accepted& accepted, std::string_view announcement);
   void finish_handshake(Accepted& accepted);
@@ -102,7 +104,11 @@ void PeerTransport::Impl::accept(std::unique_ptr<Socket> socket) {
   if (options_.tls) {
     TlsContext context = options_.tls();
     if (!context) return;
-    tls = TlsSession::server(std::move(context));
+    try {
+      tls = TlsSession::server(std::move(context));
+    } catch (const std::bad_alloc&) {
+      return;  // the peer dials again
+    }
   }
   const ConnectionId id = ++last_id_;
   auto accepted = std::make_shared<Accepted>();
@@ -110,7 +116,8 @@ void PeerTransport::Impl::accept(std::unique_ptr<Socket> socket) {
   accepted->connection = std::make_shared<Connection>(
       loop_, options_, std::move(socket), std::move(tls),
       Connection::Handlers{[this, id](std::string_view frame) { receive(id, frame); },
-                           [this, id](const Failure& failure) { fail(id, failure); }});
+                           [this, id](const Failure& failure) { fail(id, failure); },
+                           [this, id] { receive_partial_frame(id); }});
   if (options_.tls && options_.accepts_plaintext) accepted->connection->accept_plaintext();
   inbound_.emplace(id, std::move(accepted));
   unauthenticated_.insert(id);
@@ -125,6 +132,12 @@ void PeerTransport::Impl::receive(ConnectionId id, std::string_view frame) {
   }
   if (!accepted->established) return fail(id, {Failure::Kind::protocol, malformed_handshake});
   call_if_set(handlers_.on_frame, accepted->info, frame);
+}
+
+void PeerTransport::Impl::receive_partial_frame(ConnectionId id) {
+  const std::shared_ptr<Accepted> accepted = inbound_.at(id);
+  if (accepted->info.access != Access::member) return;
+  call_if_set(handlers_.on_partial_frame, accepted->info);
 }
 
 void PeerTransport::Impl::receive_hello(Accepted& accepted, std::string_view frame) {
@@ -245,7 +258,21 @@ bool PeerTransport::connected(std::uint64_t peer) const {
 
 bool PeerTransport::send(std::uint64_t peer, std::string_view head, std::string_view body) {
   const auto dialer = impl_->dialers_.find(peer);
-  return dialer != impl_->dialers_.end() && dialer->second->send(head, body);
+  try {
+    return dialer != impl_->dialers_.end() && dialer->second->send(head, body);
+  } catch (const std::bad_alloc&) {
+    return false;
+  }
+}
+
+bool PeerTransport::send_reliably(std::uint64_t peer, std::string_view frame) {
+  const auto dialer = impl_->dialers_.find(peer);
+  return dialer != impl_->dialers_.end() && dialer->second->send_reliably(frame);
+}
+
+bool PeerTransport::congested(std::uint64_t peer) const {
+  const auto dialer = impl_->dialers_.find(peer);
+  return dialer != impl_->dialers_.end() && dialer->second->congested();
 }
 
 bool PeerTransport::reply(ConnectionId connection, std::string_view head, std::string_view body) {

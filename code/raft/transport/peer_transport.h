@@ -56,6 +56,8 @@ class PeerTransport {
     /// the dialer's announcement changes, and the connection closes unless the result is the same.
     std::function<std::expected<Access, std::string>(const Inbound&)> on_hello = {};
     std::function<void(const Inbound&, std::string_view frame)> on_frame = {};
+    /// Bytes have arrived from a member, and end within a frame. Called for each such read.
+    std::function<void(const Inbound&)> on_partial_frame = {};
     /// An inbound connection has failed or was rejected, possibly before its hello.
     std::function<void(const Inbound&, const Failure&)> on_inbound_failure = {};
 
@@ -71,7 +73,11 @@ class PeerTransport {
   /// Each peer's ID and its addresses as HOST:PORT, in the order in which they are tried.
   using Peers = std::map<std::uint64_t, std::vector<std::string>>;
 
+  /// Throws if the loop cannot get its file descriptors. Later, a lack of descriptors or threads
+  /// only delays connections.
   PeerTransport(EventLoop& loop, TransportOptions options, Handlers handlers);
+  /// Closes the ports and connections even if a forked child shares them. In such a child, it
+  /// leaves them to the parent.
   ~PeerTransport();
 
   /// Listens on every local IP address of HOST:PORT. Blocks to resolve the name. Returns the port,
@@ -89,8 +95,13 @@ class PeerTransport {
   bool connected(std::uint64_t peer) const;
 
   /// Queues `head` and `body` as one frame, which must not be empty. Returns false if the frame was
-  /// dropped because the peer is unknown or unreachable, or its queue is full.
+  /// dropped because the peer is unknown or unreachable, its queue is full, or memory is short.
   bool send(std::uint64_t peer, std::string_view head, std::string_view body = {});
+  /// Like send(), but ignores the queue's limit, so the frame is lost only with its connection. The
+  /// caller must bound these frames. If it throws std::bad_alloc, nothing is queued.
+  bool send_reliably(std::uint64_t peer, std::string_view frame);
+  /// Whether frames for the peer are waiting because its link takes no more for now.
+  bool congested(std::uint64_t peer) const;
   /// Like send(), but on an inbound connection.
   bool reply(ConnectionId connection, std::string_view head, std::string_view body = {});
   /// Writes the queued frames, normally with one system call for each connection that has any.

@@ -7,7 +7,10 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
+#include <chrono>
 #include <mutex>
+#include <new>
 #include <system_error>
 #include <thread>
 #include <utility>
@@ -34,8 +37,11 @@ Resolved resolve(const Address& address) {
   hints.ai_socktype = SOCK_STREAM;
   addrinfo* first = nullptr;
   if (const int error = ::getaddrinfo(address.host.c_str(), nullptr, &hints, &first)) {
-    return std::unexpected("cannot resolve " + address.host + ": " + ::gai_strerror(error));
+    const std::string reason =
+        error == EAI_SYSTEM ? std::generic_category().message(errno) : ::gai_strerror(error);
+    return std::unexpected("cannot resolve " + address.host + ": " + reason);
   }
+  const std::unique_ptr<addrinfo, void (*)(addrinfo*)> list(first, ::freeaddrinfo);
   std::vector<Address> found;
   for (const addrinfo* info = first; info != nullptr; info = info->ai_next) {
     std::array<char, NI_MAXHOST> ip = {};
@@ -44,7 +50,6 @@ Resolved resolve(const Address& address) {
     const Address one{ip.data(), address.port};
     if (error == 0 && std::ranges::count(found, one) == 0) found.push_back(one);
   }
-  ::freeaddrinfo(first);
   if (found.empty()) return std::unexpected(address.host + " has no IP address");
   return found;
 }
@@ -57,6 +62,22 @@ struct Lookup::State : std::enable_shared_from_this<State> {
     loop->post([self = shared_from_this(), own = std::move(result)] {
       if (self->loop != nullptr) self->done(own);
     });
+  }
+
+  // The dialer waits for a result, and even an error takes memory.
+  void run(const Resolver& resolver, const Address& address) {
+    while (!canceled()) {
+      try {
+        return deliver(resolver(address));
+      } catch (const std::bad_alloc&) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(100));
+      }
+    }
+  }
+
+  bool canceled() {
+    const std::lock_guard lock(mutex);
+    return loop == nullptr;
   }
 
   std::mutex mutex;
@@ -74,9 +95,7 @@ Lookup::Lookup(EventLoop& loop, const Resolver& resolver, const Address& address
     return;
   }
   try {
-    std::thread([state = state_, own = resolver, name = address] {
-      state->deliver(own(name));
-    }).detach();
+    std::thread(&State::run, state_, resolver, address).detach();
   } catch (const std::system_error& error) {
     state_->deliver(std::unexpected("cannot resolve " + address.host + ": " + error.what()));
   }

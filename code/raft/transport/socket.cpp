@@ -1,6 +1,8 @@
 #include "raft/transport/socket.h"
 
 #include <fcntl.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -23,6 +25,15 @@ tcp::endpoint to_endpoint(const Address& address) {
 }
 
 void close_on_exec(int descriptor) { ::fcntl(descriptor, F_SETFD, FD_CLOEXEC); }
+
+// A forked child shares the socket, so closing our descriptor alone would leave it open. But a
+// child that runs destructors must leave it to its parent.
+template <class AsioSocket>
+void shut_down_and_close(AsioSocket& socket, pid_t owner) {
+  if (socket.is_open() && ::getpid() == owner) ::shutdown(socket.native_handle(), SHUT_RDWR);
+  error_code error;
+  std::ignore = socket.close(error);
+}
 
 }  // namespace
 
@@ -82,6 +93,7 @@ struct Socket::Impl : std::enable_shared_from_this<Impl> {
   }
 
   tcp::socket socket;
+  pid_t process = ::getpid();
   bool closed = false;
   std::unique_ptr<Buffer> buffer;
   std::function<void(std::string_view)> on_data;
@@ -92,8 +104,7 @@ Socket::Socket(EventLoop& loop) : impl_(std::make_shared<Impl>(loop.context())) 
 
 Socket::~Socket() {
   impl_->closed = true;
-  error_code error;
-  std::ignore = impl_->socket.close(error);
+  shut_down_and_close(impl_->socket, impl_->process);
 }
 
 void Socket::connect(const Address& address, std::function<void(std::optional<std::string>)> done) {
@@ -170,17 +181,21 @@ struct Listener::Port : std::enable_shared_from_this<Port> {
 
   Listener& owner;
   tcp::acceptor acceptor;
+  pid_t process = ::getpid();
   Timer pause;
   std::unique_ptr<Socket> next;
 };
 
 Listener::Listener(EventLoop& loop, std::function<void(std::unique_ptr<Socket>)> on_accept)
-    : loop_(loop), on_accept_(std::move(on_accept)) {}
+    : loop_(loop), on_accept_(std::move(on_accept)) {
+  // Asio opens its own descriptors for the first socket or timer, and throws if it cannot. That
+  // must not happen later, on a running loop.
+  const tcp::socket first(loop.context());
+}
 
 Listener::~Listener() {
   for (const auto& port : ports_) {
-    error_code error;
-    std::ignore = port->acceptor.close(error);
+    shut_down_and_close(port->acceptor, port->process);
     port->pause.cancel();
   }
 }

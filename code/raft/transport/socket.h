@@ -69,6 +69,7 @@ class Socket {
 
 class Listener {
  public:
+  /// Throws if the loop cannot get its file descriptors.
   Listener(EventLoop& loop, std::function<void(std::unique_ptr<Socket>)> on_accept);
   ~Listener();
   Listener(const Listener&) = delete;

@@ -6,10 +6,10 @@
 #include <openssl/x509v3.h>
 
 #include <array>
+#include <new>
 #include <system_error>
 #include <utility>
 
-#include "raft/core/ensure.h"
 #include "raft/transport/openssl_use.h"
 #include "raft/transport/resolver.h"
 #include "raft/transport/tls_context.h"
@@ -21,6 +21,13 @@ namespace {
 // gRPC closes a connection that does not negotiate h2. Offering it as the second choice lets both
 // sides get far enough to report that the protocols differ.
 constexpr std::array<unsigned char, 8> alpn_protocols = {4, 'r', 'a', 'f', 't', 2, 'h', '2'};
+
+// For calls of OpenSSL that can fail only for a lack of memory.
+void check_allocated(bool succeeded) {
+  if (succeeded) return;
+  ERR_clear_error();
+  throw std::bad_alloc();
+}
 
 void free_context(SSL_CTX* context) {
   if (const OpenSslUse use; use) SSL_CTX_free(context);
@@ -135,8 +142,9 @@ TlsSession::TlsSession(TlsContext context)
   const OpenSslUse use;
   if (!use) return;
   ssl_.reset(SSL_new(context_.get()));
-  ensure(ssl_ != nullptr, "a TLS context, and memory for a session");
+  check_allocated(ssl_ != nullptr);
   SSL_set_bio(ssl_.get(), BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()));
+  check_allocated(SSL_get_rbio(ssl_.get()) != nullptr && SSL_get_wbio(ssl_.get()) != nullptr);
 }
 
 TlsSession TlsSession::server(TlsContext context) {
@@ -154,16 +162,16 @@ TlsSession TlsSession::client(TlsContext context, const std::string& host) {
   SSL_set_alpn_protos(ssl, alpn_protocols.data(), alpn_protocols.size());
   X509_VERIFY_PARAM* const checks = SSL_get0_param(ssl);
   if (is_ip_address(host)) {
-    ensure(X509_VERIFY_PARAM_set1_ip_asc(checks, host.c_str()) == 1, "a valid IP address");
+    check_allocated(X509_VERIFY_PARAM_set1_ip_asc(checks, host.c_str()) == 1);
   } else {
     const unsigned flags = X509_VERIFY_PARAM_get_hostflags(checks);  // from the context
     X509_VERIFY_PARAM_set_hostflags(checks, flags | X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
-    ensure(X509_VERIFY_PARAM_set1_host(checks, host.data(), host.size()) == 1, "a valid host");
+    check_allocated(X509_VERIFY_PARAM_set1_host(checks, host.data(), host.size()) == 1);
     // Neither SNI nor a usual certificate has the final dot of an absolute name.
     std::string name = host;
     if (name.size() > 1 && name.ends_with('.')) {
       name.pop_back();
-      ensure(X509_VERIFY_PARAM_add1_host(checks, name.data(), name.size()) == 1, "a valid host");
+      check_allocated(X509_VERIFY_PARAM_add1_host(checks, name.data(), name.size()) == 1);
     }
     SSL_ctrl(ssl, SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, name.data());
   }

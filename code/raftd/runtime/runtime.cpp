@@ -84,7 +84,8 @@ std::expected<std::unique_ptr<Runtime>, std::string> Runtime::start(
     });
   };
   runtime.disk_.emplace(*std::move(log), disk_completed,
-                        std::bind_front(&Runtime::record_sync, &runtime));
+                        std::bind_front(&Runtime::record_sync, &runtime),
+                        [](const std::string& line) { log_line(Gravity::warning, line); });
   runtime.jobs_.start({});
   runtime.loop_.start({.tick_interval = settings.tick,
                        .on_tick = [&runtime] { runtime.tick(); },
