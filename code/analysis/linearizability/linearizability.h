@@ -14,10 +14,10 @@
 #include <string>
 #include <vector>
 
+#include "analysis/linearizability/history.h"
 #include "analysis/linearizability/impossible_window.h"
 #include "analysis/linearizability/key_operation.h"
 #include "analysis/linearizability/linearization_search.h"
-#include "raft/clients/history.h"
 
 namespace raft {
 

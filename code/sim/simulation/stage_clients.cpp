@@ -1,5 +1,5 @@
 // The stage's clients: what carries their requests to servers and the answers back. Their own
-// behaviour is clients/client.h.
+// behaviour is simulation/client.h.
 
 #include <algorithm>
 #include <utility>

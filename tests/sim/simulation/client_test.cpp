@@ -1,4 +1,4 @@
-#include "raft/clients/client.h"
+#include "sim/simulation/client.h"
 
 #include <gtest/gtest.h>
 
