@@ -40,6 +40,7 @@ struct SnapshotPiece {
   /// The snapshot is there: the state machine takes its state, and goes on from there.
   bool last() const { return end() == snapshot.size; }
 
+  auto fields() const { return std::tie(snapshot, offset, bytes); }
   friend bool operator==(const SnapshotPiece&, const SnapshotPiece&) = default;
 };
 

@@ -10,7 +10,7 @@
 
 #include "raft/core/log.h"
 #include "raft/replica/machine_adapter.h"
-#include "raft/server/onlooker.h"
+#include "raft/server/old_onlooker.h"
 
 namespace raft::net {
 

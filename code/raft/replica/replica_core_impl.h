@@ -32,14 +32,14 @@
 #include "raft/replica/pending_requests.h"
 #include "raft/replica/replica_core.h"
 #include "raft/replica/replica_membership.h"
-#include "raft/server/server.h"
+#include "raft/server/old_server.h"
 
 namespace raft::net {
 
 /// Also presents the replica to the code that it shares with `raftd` (code/raft/coordination/).
 class ReplicaCore::Impl final : public coordination::LocalServer {
  public:
-  using RaftServer = Server<Raft, MachineAdapter, ApplyPacer>;
+  using RaftServer = OldServer<Raft, MachineAdapter, ApplyPacer>;
 
   // A response to an attempt from before a restart must not match a new one.
   Impl(Settings settings, RaftServer server)

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <array>
-#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
@@ -23,17 +22,6 @@
 #include "raft/server/outputs.h"
 
 namespace raft {
-
-/// Whether a message belongs to a ReadIndex read. Such a message promises nothing about the log.
-template <class Message>
-bool serves_a_read(const Message& message) {
-  return std::visit(
-      []<class M>(const M&) {
-        return std::same_as<M, VerifyLeader> || std::same_as<M, VerifyLeaderReply> ||
-               std::same_as<M, ReadIndex> || std::same_as<M, ReadIndexReply>;
-      },
-      message.body);
-}
 
 /// Reads that have no index yet, and reads that wait for theirs. A regular value.
 class ReadRequests {

@@ -41,7 +41,8 @@ struct Create {
   auto fields() const { return std::tie(file, size); }
   friend bool operator==(const Create&, const Create&) = default;
 };
-/// These bytes take the place of those at `offset`, within the file's size.
+/// These bytes take the place of those at `offset`, within the file's size. A write that begins
+/// exactly at the file's end extends the file.
 struct Write {
   std::string file;
   std::uint64_t offset = 0;

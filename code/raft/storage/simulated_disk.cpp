@@ -57,6 +57,12 @@ SimulatedDisk::Done SimulatedDisk::perform(const Create& work) {
 }
 
 SimulatedDisk::Done SimulatedDisk::perform(const Write& work) {
+  File* file = find_file(work.file);
+  if (file != nullptr && work.offset == file->cache.size() && !work.bytes.empty()) {
+    if (trouble.full) return disk_error("write " + work.file, "no space left on the disk");
+    file->cache.resize(work.offset + work.bytes.size(), '\0');
+    file->dirty.resize(sectors_of(file->cache.size()), 1);
+  }
   return put(work.file, work.offset, work.bytes, fails(kind_of_work<Write>()));
 }
 

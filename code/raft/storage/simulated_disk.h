@@ -27,7 +27,7 @@ namespace raft::storage {
 struct DiskTrouble {
   bool stuck = false;  ///< no operation ends
   bool lies = false;   ///< a sync, of a file or of the names, returns at once and syncs nothing
-  bool full = false;   ///< no file can be created
+  bool full = false;   ///< no file can be created or extended
   /// The next operation of this kind fails: the index of its type in DiskWork. If it is Read, a
   /// server that starts can read nothing either.
   std::optional<std::size_t> next_to_fail = {};

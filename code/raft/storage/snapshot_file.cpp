@@ -100,8 +100,13 @@ std::expected<SnapshotHeader, std::string> decode_snapshot_header(std::string_vi
   return header;
 }
 
-SnapshotWriter::SnapshotWriter(const LogOwner& owner, const Snapshot& snapshot, std::string aside)
-    : header_{.owner = owner, .snapshot = snapshot}, aside_(std::move(aside)) {}
+SnapshotWriter::SnapshotWriter(const LogOwner& owner, const Snapshot& snapshot, std::string aside,
+                               Size size)
+    : header_{.owner = owner, .snapshot = snapshot},
+      aside_(std::move(aside)),
+      grows_(size == Size::unknown) {
+  if (grows_) header_.snapshot.size = 0;
+}
 
 void SnapshotWriter::begin(std::vector<DiskWork>& out) const {
   const Snapshot& snapshot = header_.snapshot;
@@ -110,6 +115,7 @@ void SnapshotWriter::begin(std::vector<DiskWork>& out) const {
 
 // A sync for each piece, so that none of them takes long and keeps the log waiting.
 void SnapshotWriter::add(std::string_view piece, std::vector<DiskWork>& out) {
+  if (grows_) header_.snapshot.size += piece.size();
   ensure(piece.size() <= header_.snapshot.size - written_, "no more than the snapshot's state");
   if (piece.empty()) return;
   out.push_back(Write{.file = aside_,
@@ -123,6 +129,11 @@ void SnapshotWriter::add(std::string_view piece, std::vector<DiskWork>& out) {
 void SnapshotWriter::finish(std::vector<DiskWork>& out) {
   ensure(written_ == header_.snapshot.size, "the whole of the snapshot's state");
   header_.snapshot.checksum = checksum_;
+  if (grows_ && written_ % sector_size != 0) {
+    out.push_back(Write{.file = aside_,
+                        .offset = header_size(header_.snapshot) + written_,
+                        .bytes = std::string(in_sectors(written_) - written_, '\0')});
+  }
   out.push_back(Write{.file = aside_, .offset = 0, .bytes = encode(header_)});
   out.push_back(Sync{aside_});
   out.push_back(Rename{.file = aside_, .to = snapshot_name(header_.snapshot.last.index)});

@@ -55,8 +55,15 @@ bool snapshot_of_another_version(std::string_view file);
 /// their order. A regular value.
 class SnapshotWriter {
  public:
+  /// With `unknown`, the file grows with each chunk, and finish() sets the snapshot's size.
+  enum class Size : std::uint8_t { known, unknown };
+  /// The file is synced after about this many bytes. A sync for each chunk would limit a transfer
+  /// to the disk's rate of syncs, and a single one at the end would block the log for too long.
+  static constexpr std::uint64_t bytes_per_sync = std::uint64_t{4} << 20;
+
   /// @param aside  the name until it is whole
-  SnapshotWriter(const LogOwner& owner, const Snapshot& snapshot, std::string aside);
+  SnapshotWriter(const LogOwner& owner, const Snapshot& snapshot, std::string aside,
+                 Size size = Size::known);
 
   const Snapshot& snapshot() const { return header_.snapshot; }
 
@@ -66,12 +73,13 @@ class SnapshotWriter {
   /// All pieces are there: it gets its header and its name. Its checksum is that of the pieces.
   void finish(std::vector<DiskWork>& out);
 
-  auto fields() const { return std::tie(header_, aside_, written_, checksum_); }
+  auto fields() const { return std::tie(header_, aside_, grows_, written_, checksum_); }
   friend bool operator==(const SnapshotWriter&, const SnapshotWriter&) = default;
 
  private:
   SnapshotHeader header_;
   std::string aside_;
+  bool grows_;  // its size is unknown
   std::uint64_t written_ = 0;  // of the state, in bytes
   std::uint32_t checksum_ = 0;
 };

@@ -59,7 +59,6 @@ bool Applier::can_apply(const Entry& entry, const security::GuardedStore& state)
 }
 
 std::optional<std::string> Applier::apply(const Entry& entry, security::GuardedStore& state) {
-  ++entries_applied_;
   cost_ += 1 + entry.command.bytes().size() / bytes_per_cost;
   if (entry.kind != EntryKind::command) return std::nullopt;
   const auto id = security::proposal_id_of(entry.command.bytes());

@@ -39,7 +39,7 @@ struct HistoryCompacted {
 };
 using ApplyEvent = std::variant<ProposalApplied, LeaseChanged, HistoryCompacted>;
 
-/// The Server's hook for applying entries (server/onlooker.h). Not thread-safe.
+/// RaftNode calls this for each entry that the server has ready. Not thread-safe.
 class Applier {
  public:
   /// @param origin  the `origin` in the ProposalId of this member's own proposals
@@ -60,8 +60,6 @@ class Applier {
 
   /// The events since the last call, in log order.
   std::vector<ApplyEvent> take_events() { return std::exchange(events_, {}); }
-  /// The number of entries applied in this run.
-  std::uint64_t entries_applied() const { return entries_applied_; }
   /// Ends a turn, and returns whether an entry had to wait in it.
   bool take_stalled() {
     cost_ = 0;
@@ -79,7 +77,6 @@ class Applier {
   std::uint64_t max_cost_ = std::numeric_limits<std::uint64_t>::max();
   std::uint64_t cost_ = 0;  // of this turn
   std::vector<ApplyEvent> events_;
-  std::uint64_t entries_applied_ = 0;
   bool stalled_ = false;
 };
 

@@ -4,6 +4,7 @@
 /// to have (server/server.h). This way one compiled server runs the library's Raft and each of
 /// the simulator's copies of it.
 
+#include <concepts>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -47,19 +48,24 @@ class HostedNode {
   Cloned<Host> host_;
 };
 
-inline const Log& log_of(const HostedNode& node) {
+template <std::derived_from<HostedNode> Hosted>
+const Log& log_of(const Hosted& node) {
   return node.host().log();
 }
-inline TermAndVote term_and_vote_of(const HostedNode& node) {
+template <std::derived_from<HostedNode> Hosted>
+TermAndVote term_and_vote_of(const Hosted& node) {
   return node.host().summary().term_and_vote;
 }
-inline MemberId holder_of(ServerId seat, const HostedNode& node) {
+template <std::derived_from<HostedNode> Hosted>
+MemberId holder_of(ServerId seat, const Hosted& node) {
   return node.host().holder(seat);
 }
-inline View view_of(const HostedNode& node) {
+template <std::derived_from<HostedNode> Hosted>
+View view_of(const Hosted& node) {
   return node.host().view();
 }
-inline StateSummary summary_of(const HostedNode& node) {
+template <std::derived_from<HostedNode> Hosted>
+StateSummary summary_of(const Hosted& node) {
   return node.host().summary();
 }
 

@@ -16,10 +16,11 @@
 #include "analysis/invariants/state_summary.h"
 #include "raft/node/effects.h"
 #include "sim/simulation/driver.h"
+#include "sim/simulation/hosted_node.h"
 
 namespace raft {
 
-/// A server's onlooker (server/onlooker.h) on the stage.
+/// The notes of a NotedNode's steps.
 class ServerNotes {
  public:
   struct Step {
@@ -37,11 +38,13 @@ class ServerNotes {
     answers_.clear();
     refused_message_ = false;
     turned_away_ = false;
+    stepped_ = false;
   }
   void turned_away() { turned_away_ = true; }
   void step_begins(auto& node) { node.events = &happened_; }
   void step_ended(auto& node, const Effects& effects, std::uint64_t save) {
     node.events = nullptr;
+    stepped_ = true;
     const StateSummary after = summary_of(node);
     const bool may_be_quiet = std::exchange(may_be_quiet_, false);
     if (may_be_quiet && effects.empty() && happened_.empty() && after == summary_) return;
@@ -50,9 +53,6 @@ class ServerNotes {
     ++untold_;
     answers_.insert(answers_.end(), effects.answers.begin(), effects.answers.end());
     refused_message_ |= effects.message_refused;
-  }
-  void executed(LogIndex index, const Entry& entry, const std::optional<std::string>& result) {
-    if (result) executed_.push_back({index, entry.command, *result});
   }
 
   /// Those that are not known to be durable, in their order; the last one is the last.
@@ -69,6 +69,7 @@ class ServerNotes {
   const std::vector<Answered>& answers() const { return answers_; }  ///< since the last input
   bool refused_message() const { return refused_message_; }          ///< the last input was one
   bool message_turned_away() const { return turned_away_; }          ///< likewise, at the door
+  bool stepped() const { return stepped_; }                          ///< since the last input
   std::vector<ExecutedCommand>& executed() { return executed_; }
 
  private:
@@ -80,7 +81,36 @@ class ServerNotes {
   std::vector<Answered> answers_;
   bool refused_message_ = false;
   bool turned_away_ = false;
+  bool stepped_ = false;
   std::vector<ExecutedCommand> executed_;
+};
+
+/// A node that keeps notes of its steps.
+class NotedNode : public HostedNode {
+ public:
+  using HostedNode::HostedNode;
+
+  void step(const auto& input, Effects& effects) {
+    notes.step_begins(*this);
+    HostedNode::step(input, effects);
+    end_step(effects);
+  }
+  [[nodiscard]] bool restore(const Saved& saved, Effects& effects) {
+    notes.step_begins(*this);
+    if (!HostedNode::restore(saved, effects)) return false;
+    end_step(effects);
+    return true;
+  }
+
+  ServerNotes notes;
+
+ private:
+  void end_step(const Effects& effects) {
+    if (effects.save.needed()) ++saves_;
+    notes.step_ended(*this, effects, saves_);
+  }
+
+  std::uint64_t saves_ = 0;  // the write-ahead log numbers them in the same way
 };
 
 }  // namespace raft

@@ -56,7 +56,7 @@ class WholeServer final : public Driver {
         .salt = setup.seed};
     const std::vector<Memory> possible = may_remember();
     if (habit_) habit_->start(disk_, settings_);
-    auto started = OneServer::start(HostedNode(make_(setup)), setup, disk_, settings_);
+    auto started = OneServer::start(NotedNode(make_(setup)), setup, disk_, settings_);
     forgotten_.clear();
     if (!started) {
       const std::string why = in_a_line(started.error());
@@ -87,36 +87,37 @@ class WholeServer final : public Driver {
   }
 
   void step(const Input& input) override {
-    server_->onlooker().input_begins();
+    server_->node().notes.input_begins();
     server_->handle(input);
-    server_->proceed(out_);
+    if (!notes().stepped() && !server_->stopped()) server_->node().notes.turned_away();
+    proceed();
   }
 
   bool tick() override {
     static const Input tick = Tick{};
     // After a start it may be a tick that sets the log going.
-    server_->onlooker().input_begins(server_->log().ready() && !LooksAtClock<Machine>);
+    server_->node().notes.input_begins(server_->log().ready() && !LooksAtClock<Machine>);
     server_->handle(tick);
     if (!notes().any_untold()) return false;
-    server_->proceed(out_);
+    proceed();
     return true;
   }
 
   void request(Ticket ticket, const Command& command) override {
-    server_->onlooker().input_begins();
+    server_->node().notes.input_begins();
     server_->request(ticket, command);
-    server_->proceed(out_);
+    proceed();
   }
 
   void read(Ticket ticket, const std::string& key, ReadPolicy policy) override {
-    server_->onlooker().input_begins();
+    server_->node().notes.input_begins();
     server_->read(ticket, key, policy);
-    server_->proceed(out_);
+    proceed();
   }
 
   bool make_snapshot() override {
     if (!server_->make_snapshot()) return false;
-    server_->proceed(out_);
+    proceed();
     return true;
   }
 
@@ -157,7 +158,7 @@ class WholeServer final : public Driver {
     do {
       const bool any_at_once = ask();
       if (!end_operations(now, random) && !any_at_once) return;
-      server_->proceed(out_);
+      proceed();
     } while (!server_->stopped());
     fail_no_more();
     disk_.kill();
@@ -166,14 +167,14 @@ class WholeServer final : public Driver {
 
   bool go_on() override {
     if (!server_->begins_snapshot()) return false;
-    server_->proceed(out_);
+    proceed();
     return true;
   }
 
   // ---- what came of it
 
   std::optional<std::span<const Occurrence>> next_happened() override {
-    const ServerNotes::Step* step = server_->onlooker().next_untold();
+    const ServerNotes::Step* step = server_->node().notes.next_untold();
     return step ? std::optional(std::span<const Occurrence>(step->happened)) : std::nullopt;
   }
   std::vector<std::string> forgotten() const override { return forgotten_; }
@@ -190,7 +191,7 @@ class WholeServer final : public Driver {
     const auto& steps = notes().steps();
     const storage::WriteAheadLog& log = server_->log();
     if (steps.empty() || !log.ready() || steps.front().save > log.durable()) return std::nullopt;
-    durable_ = server_->onlooker().take_first();
+    durable_ = server_->node().notes.take_first();
     told_ = std::exchange(found_, std::nullopt);
     return DurableStep{durable_.after, durable_.happened, durable_.saves,
                        steps.empty() ? &log_of(server_->node()) : nullptr,
@@ -200,7 +201,7 @@ class WholeServer final : public Driver {
   void perform(Deeds& deeds) override {
     std::swap(deeds.messages, out_.messages);
     std::swap(deeds.replies, out_.replies);
-    std::swap(deeds.executed, server_->onlooker().executed());
+    std::swap(deeds.executed, server_->node().notes.executed());
   }
 
   std::optional<std::string> stopped() const override {
@@ -242,7 +243,7 @@ class WholeServer final : public Driver {
   std::span<const storage::DiskOperation> asked_of_disk() const override { return disk_.waiting(); }
 
  private:
-  using OneServer = Server<HostedNode, Machine, ServerNotes>;
+  using OneServer = Server<NotedNode, Machine>;
 
   // So small that a run of a few hundred commands comes to know segments that begin and end.
   static constexpr std::uint64_t segment_size = 32 * storage::sector_size;
@@ -283,7 +284,13 @@ class WholeServer final : public Driver {
                   "After the restart, it has " + text_of(found) + "."};
   }
 
-  const ServerNotes& notes() const { return server_->onlooker(); }
+  const ServerNotes& notes() const { return server_->node().notes; }
+
+  void proceed() {
+    server_->proceed(out_, [this](LogIndex index, const Entry& entry, const std::string& result) {
+      server_->node().notes.executed().push_back({index, entry.command, result});
+    });
+  }
 
   // Where and what, without the remedy.
   static std::string in_a_line(const storage::Unrecoverable& found) {

@@ -1,7 +1,7 @@
 #pragma once
 /// @file
 /// Lets a server's onlooker apply entries itself, to keep typed results or to spread one entry's
-/// work over several calls of Server::proceed().
+/// work over several calls of OldServer::proceed().
 
 #include <concepts>
 #include <optional>

@@ -1,6 +1,6 @@
 #pragma once
 /// @file
-/// An onlooker: whoever watches a server (server/server.h) from inside, and decides nothing.
+/// An onlooker: whoever watches a server (server/old_server.h) from inside, and decides nothing.
 
 #include <cstdint>
 #include <optional>
