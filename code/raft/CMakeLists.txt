@@ -6,7 +6,8 @@ piece_library(simulated-disk -O2)
 raft_library(server FOLDERS storage wire server coordination PIECES simulated-disk)
 target_link_libraries(raft-server PUBLIC raft-core)
 # The member simulation links its own copies of these, so they must not share an object file.
-compile_alone(coordination/admission.cpp coordination/change_queue.cpp coordination/forwarding.cpp)
+compile_alone(coordination/admission.cpp coordination/change_queue.cpp coordination/forwarding.cpp
+  coordination/slow_links.cpp)
 optimise_for_long_tests(raft-core raft-server raft-simulated-disk)
 
 include(net/net.cmake)

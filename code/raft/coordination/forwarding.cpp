@@ -1,5 +1,7 @@
 #include "raft/coordination/forwarding.h"
 
+#include <algorithm>
+
 namespace raft::coordination {
 
 NextStep next_step(const Attempt& attempt, bool idempotent, const LocalServer& server) {
@@ -11,8 +13,12 @@ NextStep next_step(const Attempt& attempt, bool idempotent, const LocalServer& s
     // rule: retry-at-new-leader
     return NextStep::send;
   }
-  // The message may have been lost.
-  const bool overdue = server.ticks() - attempt.sent_at >= server.timing().election_timeout_min;
+  // The message may have been lost. But while the link is busy, it or its entry is probably still
+  // in transit, and a copy would only add to the delay.
+  std::uint64_t since = attempt.sent_at;
+  // rule: wait-for-busy-link
+  since = std::max(since, server.leader_link_busy_at());
+  const bool overdue = server.ticks() - since >= server.timing().election_timeout_min;
   if (!overdue || server.leads()) return NextStep::wait;
   return server.term() == attempt.term && server.knows_leader() ? NextStep::resend : NextStep::wait;
 }

@@ -51,6 +51,8 @@ class LocalServer {
 
   /// The slot of the peer with this member ID, if this server can send to it.
   virtual std::optional<ServerId> find_peer(std::uint64_t member) const = 0;
+  /// SlowLinks::busy_at() for the leader.
+  virtual std::uint64_t leader_link_busy_at() const { return 0; }
   /// Asks every peer for a reply, which the server passes to PeerProbe::receive().
   virtual void ping(std::uint64_t round) = 0;
 };

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "raft/coordination/duplicate_filter.h"
+#include "raft/coordination/slow_links.h"
 #include "raft/core/random.h"
 #include "raftd/member/outputs.h"
 #include "raftd/member/raft_node.h"
@@ -43,6 +44,7 @@ struct Core {
   std::vector<PeerMessage> loopback = {};  ///< messages from this member to itself
   /// Filters the requests that reach it as the leader.
   coordination::DuplicateFilter<store::Error> duplicates = {};
+  coordination::SlowLinks links{settings.raft.timing};
   /// Member::submit(), through which components make requests of their own.
   std::function<void(Request, RequestContext, Callback)> submit = {};
 

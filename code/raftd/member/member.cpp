@@ -22,6 +22,9 @@ namespace raft::member {
 struct Member::Components {
   explicit Components(Core shared) : core(std::move(shared)) {}
 
+  void step(const Message& message) {
+    if (admission.may_receive(message)) core.raft.step(message);
+  }
   void receive(std::uint64_t from, PeerMessage& message);
   void receive_as_leader(std::uint64_t from, LeaderRequest& request);
   void apply(Ready& ready);
@@ -136,8 +139,16 @@ std::size_t Member::watch_stream_bytes(store::StreamId stream) const {
 }
 
 void Member::receive(const Message& message) {
-  if (parts_->admission.may_receive(message)) parts_->core.raft.step(message);
+  parts_->core.links.received(message, parts_->core.ticks);
+  parts_->step(message);
 }
+
+void Member::receiving(std::uint64_t from) {
+  Core& core = parts_->core;
+  if (const auto repeated = core.links.receiving(from, core.ticks)) parts_->step(*repeated);
+}
+
+void Member::sending(std::uint64_t to) { parts_->core.links.sending(to, parts_->core.ticks); }
 
 void Member::receive(std::uint64_t from, PeerMessage message) {
   if (!parts_->core.raft.disk_error()) parts_->receive(from, message);

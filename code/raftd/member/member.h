@@ -94,6 +94,10 @@ class Member {
   void receive(const Message& message);
   /// @param from  the ID of the sender, whom the driver has authenticated
   void receive(std::uint64_t from, PeerMessage message);
+  /// Part of a frame has arrived from this peer, whom the driver has admitted.
+  void receiving(std::uint64_t from);
+  /// Call it on each tick while frames for this peer are waiting for the link.
+  void sending(std::uint64_t to);
   /// A peer has connected and described itself, or has sent another announcement. This member may
   /// not have its entry in the log yet. Returns the reason to send to a peer that is rejected.
   std::expected<void, std::string> admit(const AddressBook::Entry& peer,

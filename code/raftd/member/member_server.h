@@ -44,6 +44,9 @@ class MemberServer final : public coordination::LocalServer {
     const AddressBook::Entry* const peer = cluster_.book().find(member);
     return peer != nullptr ? std::optional(peer->seat) : std::nullopt;
   }
+  std::uint64_t leader_link_busy_at() const override {
+    return core_.links.busy_at(cluster_.leader());
+  }
   void ping(std::uint64_t round) override { cluster_.broadcast(Ping{round}); }
 
  private:

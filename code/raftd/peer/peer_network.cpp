@@ -88,6 +88,9 @@ net::PeerTransport::Handlers PeerNetwork::handlers() {
   handlers.on_frame = [this](const net::Inbound& connection, std::string_view bytes) {
     receive(connection, bytes);
   };
+  handlers.on_partial_frame = [this](const net::Inbound& connection) {
+    self_.receiving(connection.hello.sender);
+  };
   handlers.on_inbound_failure = [this](const net::Inbound& connection,
                                        const net::Failure& failure) {
     joins_.cancel(connection.id);
@@ -260,6 +263,9 @@ void PeerNetwork::send(member::Outputs& outputs) {
 }
 
 void PeerNetwork::tick() {
+  for (const member::AddressBook::Entry& peer : self_.book().members()) {
+    if (transport_.congested(peer.id)) self_.sending(peer.id);
+  }
   const auto now = std::chrono::steady_clock::now();
   if (metrics_ == nullptr || now < next_ping_) return;
   next_ping_ = now + std::chrono::seconds(1);

@@ -75,6 +75,7 @@ void Environment::schedule_tick(Machine& machine) {
     schedule_tick(machine);
     if (now() < machine.paused_until) return;
     dial_peers(machine);
+    report_busy_links(machine);
     tick(machine);
     schedule_turn(machine);
   });
@@ -125,6 +126,9 @@ void Environment::stop(Machine& machine) {
   machine.turn_due = machine.disk_busy = false;
   machine.announced.clear();
   machine.admitted.clear();
+  std::erase_if(links_, [&](const auto& link) {
+    return link.first.first == machine.id || link.first.second == machine.id;
+  });
 }
 
 // ---- faults

@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <expected>
 #include <map>
@@ -30,6 +32,9 @@ struct ClusterSettings {
   Millis max_latency{5};
   Millis max_sync_latency{3};
   Millis max_turn_delay{1};  ///< from an input until proceed(); inputs in between are batched
+  /// Of each link in each direction, in bytes per second. Messages then arrive in order and in
+  /// parts, as over TCP. 0: no limit.
+  std::uint64_t bandwidth = 0;
 
   /// Ticks of 100 ms, an election timeout of 0.6 to 1.2 s and a request timeout of 5 s.
   static member::Settings default_member_settings();
@@ -99,12 +104,15 @@ class Environment {
   /// The time since which no fault has affected messages between these machines. It may be in the
   /// future.
   Millis connected_since(const Machine& a, const Machine& b) const;
+  /// The size of all messages so far, if links have a bandwidth.
+  std::uint64_t bytes_sent() const { return bytes_sent_; }
 
  protected:
   /// The fate of one copy of a message.
   struct Transit {
     Millis delay{0};
     bool lost = false;
+    std::size_t bytes = 0;
   };
   using Routes = std::map<std::uint64_t, std::vector<std::string>>;
 
@@ -120,6 +128,10 @@ class Environment {
   virtual std::expected<void, std::string> check_peer(Machine& from, const Handshake& sent,
                                                       Machine& to) = 0;
   virtual void rejected_by(Machine& machine, const Machine& peer, const std::string& reason) = 0;
+  /// Part of a message has arrived from an admitted peer, over a link with a bandwidth.
+  virtual void receiving(Machine& /*machine*/, const Machine& /*from*/) {}
+  /// Called before each tick while messages wait for such a link.
+  virtual void sending(Machine& /*machine*/, const Machine& /*to*/) {}
 
   /// The machine must not move afterwards.
   void add(Machine& machine) { machines_.push_back(&machine); }
@@ -132,7 +144,7 @@ class Environment {
 
   void set_routes(Machine& machine, Routes routes);
   /// What the network does with a message of which so many copies are sent.
-  std::vector<Transit> draw_transits(unsigned copies);
+  std::vector<Transit> draw_transits(unsigned copies, std::size_t bytes = 0);
   /// Posts `receive` at `to`, unless the message is lost. `traced` is 0 if it is not in the trace.
   void transmit(Machine& from, Machine& to, Transit transit, MessageId traced,
                 Scheduler::Task receive);
@@ -154,6 +166,14 @@ class Environment {
   Report& findings() { return report_; }
 
  private:
+  // One direction of a connection with a bandwidth.
+  struct Link {
+    std::chrono::microseconds busy_until{0};
+    Millis last_arrival{0};
+  };
+
+  Millis occupy_link(Machine& from, Machine& to, const Transit& transit);
+  void report_busy_links(Machine& machine);
   void dial_peers(Machine& machine);
   void schedule_tick(Machine& machine);
   void drive_disk(Machine& machine);
@@ -169,6 +189,8 @@ class Environment {
   std::vector<Machine*> machines_;
   Scheduler scheduler_;
   std::map<std::pair<std::uint64_t, std::uint64_t>, Millis> cuts_;  // until when, by member IDs
+  std::map<std::pair<std::uint64_t, std::uint64_t>, Link> links_;   // by member IDs
+  std::uint64_t bytes_sent_ = 0;
   NetworkFaults faults_;
   Millis faults_until_{0};
   Millis network_sound_since_{0};

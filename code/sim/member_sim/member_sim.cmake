@@ -9,8 +9,9 @@ target_link_libraries(raft-member-simulation PUBLIC raft-store raft-traces Threa
 
 get_target_property(switchable_sources raft-member SOURCES)
 foreach(name raft/coordination/admission raft/coordination/change_queue raft/coordination/forwarding
-    raftd/member/cluster raftd/member/compactor raftd/member/lessor raftd/member/member_change
-    raftd/member/request_path raftd/member/watch_dispatcher raftd/security/guard)
+    raft/coordination/slow_links raftd/member/cluster raftd/member/compactor raftd/member/lessor
+    raftd/member/member_change raftd/member/request_path raftd/member/watch_dispatcher
+    raftd/security/guard)
   set(source ${PROJECT_SOURCE_DIR}/code/${name}.cpp)
   set(copy ${CMAKE_CURRENT_BINARY_DIR}/generated/member_sim/${name}.cpp)
   add_custom_command(OUTPUT ${copy}

@@ -10,6 +10,7 @@
 #include "raft/core/ensure.h"
 #include "raft/storage/manifest.h"
 #include "raft/storage/snapshot_file.h"
+#include "raft/wire/datagram.h"
 #include "raftd/security/guarded_image.h"
 
 namespace raft::member_sim {
@@ -324,8 +325,8 @@ void SimulatedCluster::send(Host& from, std::uint64_t to_id, Packet packet) {
     ++findings().coverage["messages without a route"];
     return;
   }
+  std::string bytes;
   if (message != nullptr) {
-    std::string bytes;
     member::encode_peer_message(*message, bytes);
     auto decoded = member::decode_peer_message(bytes);
     if (!decoded) {
@@ -333,9 +334,12 @@ void SimulatedCluster::send(Host& from, std::uint64_t to_id, Packet packet) {
                              from.name + " sent a peer message that cannot be decoded.");
     }
     *message = *std::move(decoded);
+  } else if (settings().bandwidth != 0) {
+    bytes = wire::encode({.message = std::get<Message>(packet)});
   }
 
-  for (const Transit transit : draw_transits(hooks.copies ? hooks.copies(from, *to, packet) : 1)) {
+  const unsigned copies = hooks.copies ? hooks.copies(from, *to, packet) : 1;
+  for (const Transit transit : draw_transits(copies, bytes.size())) {
     MessageId traced = 0;
     if (message == nullptr && findings().recording) {
       traced = ++findings().last_message;

@@ -74,6 +74,12 @@ class SimulatedCluster : public Environment {
   std::expected<void, std::string> check_peer(Machine& from, const Handshake& sent,
                                               Machine& to) final;
   void rejected_by(Machine& machine, const Machine& peer, const std::string& reason) final;
+  void receiving(Machine& machine, const Machine& from) final {
+    feed(host_of(machine)).receiving(from.id);
+  }
+  void sending(Machine& machine, const Machine& to) final {
+    host_of(machine).member->sending(to.id);
+  }
 
   Host& add_host(const member::AddressBook& book, ServerId slot, bool founder);
   // The host's member, which is about to get an input.

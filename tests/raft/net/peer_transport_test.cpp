@@ -45,6 +45,7 @@ struct Peer {
   std::vector<Failure> inbound_failures;
   std::vector<Failure> outbound_failures;
   int connects = 0;
+  int partial_frames = 0;
   std::string announcement;
 
   void announce(std::string latest) {
@@ -92,6 +93,7 @@ class Transport : public testing::Test {
           return peer.hellos.push_back(in), peer.during_hello(), peer.verdict;
         },
         [&](const Inbound&, std::string_view frame) { peer.frames.emplace_back(frame); },
+        [&](const Inbound&) { ++peer.partial_frames; },
         [&](const Inbound&, const Failure& why) { peer.inbound_failures.push_back(why); },
         [&](std::uint64_t, std::uint32_t) { return peer.announcement; },
         [&](std::uint64_t, std::uint32_t) { ++peer.connects; },

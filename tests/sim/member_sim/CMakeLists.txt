@@ -1,6 +1,10 @@
-# The known bugs need a second copy of the member, so they have a program of their own.
+# The known bugs and the rules for slow links need a second copy of the member, so they have
+# programs of their own.
 test_program(member-bugs-tests raft-member-simulation known_bugs.cpp AREAS long)
 target_link_libraries(member-bugs-tests PRIVATE raft-member-switchable)
+test_program(member-links-tests raft-member-simulation slow_links.cpp)
+target_link_libraries(member-links-tests PRIVATE raft-member-switchable)
+add_test(NAME member_sim.slow_links COMMAND member-links-tests --gtest_brief=1)
 # These take too long without optimization.
 if(NOT CMAKE_BUILD_TYPE STREQUAL "Release")
   set_target_properties(member-bugs-tests PROPERTIES EXCLUDE_FROM_ALL ON)
