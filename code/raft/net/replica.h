@@ -19,14 +19,16 @@ namespace raft::net {
 /// request waits for an election until its deadline.
 class Replica {
  public:
-  /// Called exactly once, normally on the replica's thread. It must not block, throw, or stop the
-  /// replica. It runs on the caller's thread if the replica has stopped, or while 65,536 rejections
-  /// are already waiting for their callbacks.
+  /// Called exactly once. It normally runs on one of the replica's threads, and then never beside
+  /// the state machine or another such callback, so it delays them and waits for them. It must not
+  /// block or call stop(), and an exception stops the replica. It runs on the caller's thread after
+  /// stop(), or while 131,072 requests and their callbacks are already waiting.
   using Callback = MoveOnlyFunction<void(Result)>;
 
   /// Recovers from the directory and starts the replica's threads, without waiting for a leader.
   /// `machine` must be in its initial state and outlive the replica. Until stop(), access it only
-  /// through propose() and read().
+  /// through propose() and read(). This call restores the latest snapshot on the caller's thread.
+  /// A lack of memory, threads or file descriptors is returned as an error.
   static std::expected<std::unique_ptr<Replica>, std::string> start(const ReplicaOptions& options,
                                                                     StateMachine& machine);
   /// Calls stop().
@@ -58,12 +60,12 @@ class Replica {
   /// the remaining members. Stop the removed replica afterwards.
   std::expected<void, Error> remove_member(ReplicaId id);
 
-  /// Returns this replica's view of the cluster, without contacting the others.
+  /// Returns this replica's view of the cluster, without waiting for the state machine or a peer.
   ReplicaStatus status();
 
   /// Fails pending requests, joins the threads, and releases the port and the directory. A leader
   /// first transfers its leadership and finishes the commands in its log, for at most half an
-  /// election timeout.
+  /// election timeout. It also waits for a running call of the state machine or of a SnapshotView.
   void stop();
 
  private:

@@ -59,12 +59,13 @@ struct ReplicaOptions {
   std::chrono::milliseconds request_timeout{5000};
   /// The deadline of add_member() and remove_member().
   std::chrono::milliseconds membership_timeout{60'000};
-  /// Take a snapshot after applying this many entries, or sooner if they add up to both 64 MiB and
-  /// the size of the previous snapshot. 0 turns off both triggers.
+  /// A replica takes a snapshot after 1 to 1.5 times this many entries, at random. It waits longer
+  /// if the state is much larger than they are, and less if they are large. 0 turns snapshots off.
   std::uint64_t entries_per_snapshot = 10'000;
 
-  /// Receives leader changes and connection errors, on the replica's thread. Each line starts with
-  /// the replica's ID. Empty: discard them.
+  /// Receives leader changes and connection errors, one line at a time, on any of the replica's
+  /// threads. The replica waits for it, so it must not block. Each line starts with the replica's
+  /// ID. Empty: discard them.
   std::function<void(std::string_view)> log = log_to_stderr;
 
   /// Listen beyond loopback without checking certificates. Any process that can reach the port can
