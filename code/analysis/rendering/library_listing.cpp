@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <optional>
+#include <ranges>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -10,53 +11,7 @@
 namespace raft {
 namespace {
 
-// These run in many steps and decide nothing.
-constexpr std::string_view plumbing_functions[] = {"step",
-                                                   "begin_step",
-                                                   "end_step",
-                                                   "restore",
-                                                   "dispatch",
-                                                   "send",
-                                                   "answer",
-                                                   "progress",
-                                                   "note_contact",
-                                                   "update_peers",
-                                                   "save_term_and_vote",
-                                                   "save_log_from",
-                                                   "find_catch_up",
-                                                   "age_lease",
-                                                   "send_snapshots",
-                                                   "reset_election_timer",
-                                                   "needs_snapshot",
-                                                   "restart_quorum_check"};
-
-// A function that matters only in a step in which a line with this text took effect.
-struct ShownIf {
-  std::string_view function;
-  std::string_view line;
-};
-constexpr ShownIf conditional_functions[] = {
-    {"handle", "handle(const Written&"},
-    {"receive", "if (effects->message_refused)"},
-    {"receive", "if (effects->message_ignored)"},
-    {"receive", "if (message.term > current_term)"},
-    {"receive", "if (message.term < current_term)"},
-    {"is_valid", "if (effects->message_refused)"},
-    {"is_disruptive", "if (effects->message_ignored)"},
-    {"is_removed", "if (is_removed())"},
-    {"is_backlogged", "if (is_backlogged())"},
-    {"ids_are_free", "if (!ids_are_free("},
-    {"can_send", "if (is_full)"},
-    {"can_commit", "commit_index = n;"},
-    {"can_commit", "Raft::handle_success("},
-    {"can_commit", "handle(const Written&"},
-    {"check_quorum", "const bool disk_works"},
-    {"tick_reads", "Raft::send_read_index("},
-    {"serve_reads", "Raft::can_read("},
-    {"reject_reads", "if (read.origin == id) answer("},
-    {"read_configurations", "configurations.push_back("},
-    {"update_snapshot_transfer", "follower.start_probing(last"},
-};
+constexpr std::string_view mark_prefix = "// panel: ";
 
 // The line without its indentation and its comment.
 std::string_view statement_in(const ListedLine& line) {
@@ -72,23 +27,47 @@ bool took_effect(const ListedLine& line) {
   return !line.text.contains("if (") || line.label.contains("yes");
 }
 
-bool any_line_took_effect(const CodeListing& listing, std::string_view text) {
-  for (const ListedFunction& function : listing) {
-    if (function.lines.front().text.contains(text)) return true;  // it was called
-    for (const ListedLine& line : function.lines) {
-      if (took_effect(line) && line.text.contains(text)) return true;
+// What the marks say about one function in one step.
+struct Marked {
+  bool always_folded = false;
+  std::optional<bool> shown;  // empty unless a "show" names it
+};
+
+void apply_mark(std::string_view mark, bool is_active, std::size_t position,
+                const CodeListing& listing, std::vector<Marked>& marked) {
+  const auto show = [&](std::size_t i) { marked[i].shown = is_active || marked[i].shown == true; };
+  if (mark == "fold") marked[position].always_folded = true;
+  if (mark == "show") show(position);
+  for (const auto word : std::views::split(mark, ' ') | std::views::drop(1)) {
+    const std::string_view name(word.begin(), word.end());
+    for (std::size_t i = 0; i < listing.size(); ++i) {
+      if (name == listing[i].source->name) show(i);
     }
   }
-  return false;
 }
 
-// Empty unless the function is one of conditional_functions.
-std::optional<bool> condition_holds(const CodeListing& listing, std::string_view name) {
-  std::optional<bool> holds;
-  for (const auto& [function, line] : conditional_functions) {
-    if (function == name) holds = holds.value_or(false) || any_line_took_effect(listing, line);
+// Also removes the marks from the listing, since they tell its reader nothing.
+std::vector<Marked> take_marks(CodeListing& listing) {
+  std::vector<Marked> marked(listing.size());
+  for (std::size_t position = 0; position < listing.size(); ++position) {
+    std::vector<ListedLine>& lines = listing[position].lines;
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+      const std::size_t start = lines[i].text.find(mark_prefix);
+      if (start == std::string_view::npos) continue;
+      const std::string_view mark = lines[i].text.substr(start + mark_prefix.size());
+      const bool is_alone = statement_in(lines[i]).empty();
+      const bool is_active = i == 0 || took_effect(lines[is_alone ? i + 1 : i]);
+      apply_mark(mark, is_active, position, listing, marked);
+      lines[i].text = lines[i].text.substr(0, lines[i].text.find_last_not_of(' ', start - 1) + 1);
+      if (is_alone) lines[i].state = LineState::hidden;
+    }
   }
-  return holds;
+  return marked;
+}
+
+// An overload that passes one kind of input on to the function that deals with it.
+bool is_input_handler(const ListedFunction& function) {
+  return std::string_view(function.source->name) == "handle";
 }
 
 bool is_const_function(const ListedFunction& function) {
@@ -109,7 +88,8 @@ bool is_call_of(std::string_view statement, const ListedFunction& callee) {
 
 class LibraryFolder {
  public:
-  explicit LibraryFolder(CodeListing& listing) : listing_(listing), acts_(listing.size()) {}
+  explicit LibraryFolder(CodeListing& listing)
+      : listing_(listing), marked_(take_marks(listing)), acts_(listing.size()) {}
 
   void fold() {
     while (find_another_that_acts()) {
@@ -129,7 +109,7 @@ class LibraryFolder {
   // A function acts if it changes the state or sends something, itself or through a call.
   bool find_another_that_acts() {
     for (std::size_t i = 0; i < listing_.size(); ++i) {
-      if (acts_[i] || !acts(listing_[i])) continue;
+      if (acts_[i] || !marked_[i].shown.value_or(acts(listing_[i]))) continue;
       acts_[i] = true;
       return true;
     }
@@ -137,7 +117,6 @@ class LibraryFolder {
   }
 
   bool acts(const ListedFunction& function) const {
-    if (const auto holds = condition_holds(listing_, function.source->name)) return *holds;
     if (is_const_function(function)) return false;
     return std::ranges::any_of(function.lines, [&](const ListedLine& line) {
       return took_effect(line) && acts(statement_in(line));
@@ -161,8 +140,9 @@ class LibraryFolder {
     const ListedFunction& function = listing_[position];
     const std::string_view name = function.source->name;
     if (is_altered(function)) return true;
-    if (std::ranges::count(plumbing_functions, name) > 0) return false;
-    if (const auto holds = condition_holds(listing_, name)) return *holds;
+    const Marked& marked = marked_[position];
+    if (marked.shown) return *marked.shown;
+    if (marked.always_folded || position == 0 || is_input_handler(function)) return false;
     if (function.lines.size() == 1 || function.source->is_lookup) return false;
     if (is_const_function(function)) return has_shown_caller(function);
     return name.starts_with("handle_") || acts_[position];
@@ -178,12 +158,13 @@ class LibraryFolder {
   // The step did nothing, and the function that `handle` called has the reason.
   void show_entry_point() {
     for (std::size_t i = 0; i + 1 < listing_.size(); ++i) {
-      if (std::string_view(listing_[i].source->name) != "handle") continue;
+      if (!is_input_handler(listing_[i])) continue;
       listing_[i + 1].folded = listing_[i + 1].incidental = false;
     }
   }
 
   CodeListing& listing_;
+  std::vector<Marked> marked_;
   std::vector<bool> acts_;
 };
 

@@ -35,8 +35,8 @@ void Raft::handle_election_timeout() {
 
 void Raft::start_election(bool for_transfer) {
   reset_election_timer();
-  if (is_removed()) return;
-  become_follower();  // forgets the leader and ends any pre-vote
+  if (is_removed()) return;  // panel: show is_removed
+  become_follower();         // forgets the leader and ends any pre-vote
   role = Role::candidate;
   current_term = current_term.next();
   voted_for = id;
@@ -97,20 +97,27 @@ void Raft::become_leader() {
 // role stays the same, so a candidate can still win with a late vote.
 void Raft::start_pre_vote() {
   reset_election_timer();
-  if (is_removed()) return;
+  if (is_removed()) return;       // panel: show is_removed
   if (leader) become_follower();  // so that we stop redirecting clients to that leader
   pre_votes = ServerSet{id};
-  for (const ServerId peer : peers) send(peer, RequestPreVote{.last_log = log.last()});
+  ++poll;
+  for (const ServerId peer : peers) {
+    send(peer, RequestPreVote{.last_log = log.last(), .poll = poll});
+  }
   if (is_quorum(*pre_votes)) start_election();  // in a cluster of one
 }
 
 // A pre-vote promises nothing, so we don't record it or reset our timer.
 void Raft::handle_request_pre_vote(ServerId sender, const RequestPreVote& request) {
-  send(sender, RequestPreVoteReply{.vote_granted = is_up_to_date(request.last_log)});
+  const bool grant = is_up_to_date(request.last_log);
+  send(sender, RequestPreVoteReply{.vote_granted = grant, .poll = request.poll});
 }
 
 void Raft::handle_request_pre_vote_reply(ServerId voter, const RequestPreVoteReply& reply) {
   if (!pre_votes || !reply.vote_granted) return;
+  // The voter of an earlier poll may have found a leader since. Release 0.9 replies without a
+  // number. Those grants must count, or a cluster could not elect during an upgrade.
+  if (reply.poll != 0 && reply.poll != poll) return;  // rule: match-poll
   pre_votes->add(voter);
   if (is_quorum(*pre_votes)) start_election();
 }
@@ -122,12 +129,12 @@ void Raft::handle_request_pre_vote_reply(ServerId voter, const RequestPreVoteRep
 void Raft::check_quorum() {
   ++ticks_since_check;
   if (ticks_since_check < election_timeout) return;
-  const bool disk_works = durable_index() >= awaited_write;
+  const bool disk_works = durable_index() >= awaited_write;  // panel: show
   if (!disk_works || !is_quorum(responded.with(id))) return become_follower();
   restart_quorum_check();
 }
 
-void Raft::restart_quorum_check() {
+void Raft::restart_quorum_check() {  // panel: fold
   responded = {};
   ticks_since_check = 0;
   const bool is_writing = durable_index() < last_index();

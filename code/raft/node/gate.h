@@ -9,6 +9,7 @@
 #include <span>
 #include <variant>
 
+#include "raft/membership/configuration.h"
 #include "raft/node/effects.h"
 #include "raft/node/messages.h"
 
@@ -96,11 +97,19 @@ bool well_formed(const MessageOf<Bodies...>& message, ServerId me) {
 }
 
 /// Whether a server could have saved this: a vote for a server there is, terms that never decrease
-/// along the log, and none later than the current one. O(length of the log).
+/// along the log, none later than the current one, and valid configurations. O(length of the log).
 inline bool well_formed(const Saved& saved) {
   const auto& [current_term, voted_for] = saved.term_and_vote;
   if (!in_range(current_term) || (voted_for && !in_range(*voted_for))) return false;
-  return in_order(saved.log.term_at(saved.log.start()), saved.log.entries(), current_term);
+  const Log& log = saved.log;
+  if (!in_order(log.term_at(log.start()), log.entries(), current_term)) return false;
+  for (const Entry& entry : log.entries()) {
+    const bool is_configuration = entry.kind == EntryKind::configuration;
+    if (is_configuration && !decode_configuration(entry.command)) return false;
+  }
+  // The snapshot must cover every entry before the start of the log.
+  if (saved.snapshot.last.index < log.start()) return false;
+  return saved.snapshot == Snapshot{} || decode_configuration(saved.snapshot.members);
 }
 
 }  // namespace raft

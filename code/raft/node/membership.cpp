@@ -23,7 +23,7 @@ Answer Raft::change_voters(const Reconfigure& request) {
   const bool too_early = !has_committed_in_term();
   if (too_early) return refusal(no_commit_in_this_term);  // rule: commit-before-change
   if (is_transferring()) return refusal(transfer_in_progress);
-  if (!ids_are_free(request.newcomers)) return refusal(seat_taken);
+  if (!ids_are_free(request.newcomers)) return refusal(seat_taken);  // panel: show ids_are_free
 
   Configuration next{.voters = request.voters,
                      .learners = request.learners - request.voters,
@@ -79,7 +79,7 @@ const Roster& Raft::roster() const {
 
 // ---- Catching up
 
-CatchUp* Raft::find_catch_up(ServerId server) {
+CatchUp* Raft::find_catch_up(ServerId server) {  // panel: fold
   if (!pending_change) return nullptr;
   const auto found = std::ranges::find(pending_change->new_voters, server, &CatchUp::server);
   return found != pending_change->new_voters.end() ? &*found : nullptr;
@@ -145,6 +145,7 @@ void Raft::read_configurations(LogIndex first) {
   LogIndex index = first;
   for (const Entry& entry : log.from(first)) {
     if (entry.kind == EntryKind::configuration) {
+      // panel: show
       configurations.push_back({index, decode_configuration(entry.command).value()});
     }
     index = index.next();
@@ -176,7 +177,7 @@ bool Raft::is_removed() const {
 }
 
 // The peers include the servers that were removed last, so that they learn of their removal.
-void Raft::update_peers() {
+void Raft::update_peers() {  // panel: fold
   peers = configuration().everyone() | previous_configuration().everyone();
   if (pending_change) peers = peers | pending_change->next.voters;
   peers.remove(id);

@@ -179,6 +179,9 @@ struct ReplyTo<ReadIndex> {
 /// Dissertation section 9.6.
 struct RequestPreVote {
   LogPosition last_log = {};  ///< where its log ends
+  /// Identifies this pre-vote. It is not among fields(): it travels in the datagram's header
+  /// (wire/datagram.h), and traces leave it out.
+  std::uint64_t poll = 0;
 
   static constexpr MessageTraits traits{"RequestPreVote", {"last_log"}};
   auto fields() const { return std::tie(last_log); }
@@ -188,6 +191,7 @@ struct RequestPreVote {
 /// The answer to RequestPreVote. It binds nobody.
 struct RequestPreVoteReply {
   bool vote_granted = false;
+  std::uint64_t poll = 0;  ///< that of the request, or 0 from a server that does not return it
 
   static constexpr MessageTraits traits{"RequestPreVoteReply", {"granted"}};
   auto fields() const { return std::tie(vote_granted); }

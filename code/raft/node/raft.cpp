@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "raft/core/ensure.h"
+#include "raft/node/gate.h"
 
 namespace raft {
 
@@ -14,10 +15,11 @@ Raft::Raft(const Setup& setup)
     : id(setup.me),
       settings(setup),
       random(setup.seed),
+      // If polls and reads were numbered from 0, they could match a reply from before a crash. So
+      // they start at a random number, which the shift keeps far from overflowing.
+      poll(stirred(setup.seed) >> 16),
       ticks_since_leader(setup.timing.election_timeout_min),
-      // If read numbers restarted at 0, they could match a reply from before a crash. So they start
-      // at a random number, which the shift keeps far from overflowing.
-      last_read(stirred(setup.seed) >> 16),
+      last_read(poll),
       configurations{{LogIndex{}, {.voters = setup.voters, .roster = setup.roster}}} {
   ensure(sound(setup), "a valid setup (node/setup.h)");
   update_peers();
@@ -26,14 +28,14 @@ Raft::Raft(const Setup& setup)
 
 // ---- Steps
 
-void Raft::begin_step(Effects& result) {
+void Raft::begin_step(Effects& result) {  // panel: fold
   result.clear();
   effects = &result;
 }
 
 // Many kinds of input can let the leader commit entries or start a round for its reads. So it
 // checks for both here, after every step.
-void Raft::end_step() {
+void Raft::end_step() {  // panel: fold
   advance_commit_index();
   start_round();
   save_term_and_vote();
@@ -77,14 +79,14 @@ void Raft::handle(const TransferLeadership& request) {
   answer(request.ticket, transfer_leadership(request.to));
 }
 
-void Raft::handle(const Written& report) {
+void Raft::handle(const Written& report) {  // panel: show handle can_commit
   // Without the option, we would already have counted these entries as written.
   ensure(settings.parallel_write, "Setup::parallel_write, because the driver reports its writes");
   // Another entry may have replaced this one while it was on its way to the disk.
   if (log.holds(report.last)) written_index = std::max(written_index, report.last.index);
 }
 
-void Raft::answer(Ticket ticket, const Answer& result) {
+void Raft::answer(Ticket ticket, const Answer& result) {  // panel: fold
   effects->answers.push_back({ticket, result});
 }
 
@@ -95,20 +97,20 @@ void Raft::answer(Ticket ticket, const Answer& result) {
 // With `parallel_write`, a leader's AppendEntries and the messages of reads may leave as soon as
 // the term is saved. That is safe because can_commit counts our own copy only once it is written.
 
-void Raft::save_term_and_vote() {
+void Raft::save_term_and_vote() {  // panel: fold
   const TermAndVote latest{current_term, voted_for};
   if (latest == saved_term_and_vote) return;
   saved_term_and_vote = latest;
   effects->save.term_and_vote = latest;
 }
 
-void Raft::save_log_from(LogIndex first) {
+void Raft::save_log_from(LogIndex first) {  // panel: fold
   effects->save.log_from = std::min(first, effects->save.log_from.value_or(first));
 }
 
 bool Raft::restore(const Saved& saved, Effects& result) {
   begin_step(result);
-  const bool valid = is_valid(saved);
+  const bool valid = well_formed(saved);
   if (valid) load(saved);
   end_step();
   return valid;
@@ -157,7 +159,7 @@ void Raft::tick() {
 }
 
 // The timeout is random, so that two servers rarely start an election together.
-void Raft::reset_election_timer() {
+void Raft::reset_election_timer() {  // panel: fold
   const Timing& timing = settings.timing;
   election_timeout = static_cast<std::uint32_t>(
       random.between(timing.election_timeout_min, timing.election_timeout_max));
@@ -167,17 +169,17 @@ void Raft::reset_election_timer() {
 // ---- Sending and receiving
 
 // We know only server IDs. Server fills in the two member IDs, and checks them (server/door.h).
-void Raft::send(ServerId to, Message::Body body) {
+void Raft::send(ServerId to, Message::Body body) {  // panel: fold
   effects->messages.emplace_back(id, to, current_term, std::move(body), MemberId{}, MemberId{});
 }
 
 void Raft::receive(const Message& message) {
   effects->message_refused = !is_valid(message);
-  if (effects->message_refused) return;
+  if (effects->message_refused) return;               // panel: show receive is_valid
   effects->message_ignored = is_disruptive(message);  // rule: ignore-disruptive-servers
-  if (effects->message_ignored) return;
+  if (effects->message_ignored) return;               // panel: show receive is_disruptive
 
-  if (message.term > current_term) {
+  if (message.term > current_term) {  // panel: show
     current_term = message.term;
     voted_for.reset();
     become_follower();
@@ -188,7 +190,7 @@ void Raft::receive(const Message& message) {
   note_contact(message);
 }
 
-void Raft::dispatch(ServerId from, const Message::Body& body) {
+void Raft::dispatch(ServerId from, const Message::Body& body) {  // panel: fold
   if (const auto* append_request = std::get_if<AppendEntries>(&body)) {
     handle_append_entries(from, *append_request);
   } else if (const auto* append_reply = std::get_if<AppendEntriesReply>(&body)) {
@@ -227,7 +229,7 @@ bool Raft::is_disruptive(const Message& message) const {
 }
 
 // The reply carries our higher term, which makes the sender step down.
-void Raft::reject_stale(const Message& message) {
+void Raft::reject_stale(const Message& message) {  // panel: show receive
   const ServerId sender = message.from;
   if (message.is<RequestVote>()) send(sender, RequestVoteReply{.vote_granted = false});
   if (message.is<RequestPreVote>()) send(sender, RequestPreVoteReply{.vote_granted = false});
@@ -238,7 +240,7 @@ void Raft::reject_stale(const Message& message) {
 }
 
 // A follower notes that its leader is alive, and a leader notes that its follower is.
-void Raft::note_contact(const Message& message) {
+void Raft::note_contact(const Message& message) {  // panel: fold
   // A server that takes part in a pre-vote has stopped leading.
   const bool is_pre_vote = message.is<RequestPreVote>() || message.is<RequestPreVoteReply>();
   if (message.from == leader && !is_pre_vote) ticks_since_leader = 0;

@@ -11,6 +11,7 @@
 ///
 /// The simulator can skip each line marked "rule", to show what goes wrong without it. So a rule is
 /// always one whole statement on one line, and the code around it runs without it.
+/// The marks "panel" only choose what a replay shows (analysis/rendering/library_listing.h).
 
 #include <cstdint>
 #include <optional>
@@ -77,6 +78,7 @@ struct Raft {
   std::optional<ServerId> leader;      ///< of the current term, if known
   ServerSet votes;                     ///< received as a candidate
   std::optional<ServerSet> pre_votes;  ///< received so far, while we run a pre-vote
+  std::uint64_t poll;                  ///< the number of our latest pre-vote
   std::uint32_t ticks = 0;             ///< since the election or heartbeat timer was last reset
   std::uint32_t election_timeout = 0;
   std::uint64_t ticks_since_leader;  ///< since the last message from a leader
@@ -291,11 +293,10 @@ struct Raft {
   void update_peers();
   bool is_quorum(ServerSet servers) const;
 
-  // ---- validation.cpp: rejecting corrupt messages and corrupt saved state
+  // ---- validation.cpp: rejecting messages that contradict our state
   bool is_valid(const Message& message) const;
   bool overwrites_committed(const AppendEntries& request) const;
   bool has_valid_configurations(const AppendEntries& request) const;
-  static bool is_valid(const Saved& saved);
 };
 
 }  // namespace raft

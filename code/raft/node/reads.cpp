@@ -49,7 +49,7 @@ bool Raft::can_read(const PendingRead& read) const {
 }
 
 void Raft::serve_reads() {
-  for (const PendingRead& read : pending_reads) {
+  for (const PendingRead& read : pending_reads) {  // panel: show
     if (!can_read(read)) continue;
     const LogIndex index = read.index.value_or(commit_index);
     if (read.origin == id) {
@@ -64,7 +64,7 @@ void Raft::serve_reads() {
 // The leader has changed. Followers reject their own reads when they learn that.
 void Raft::reject_reads() {
   for (const PendingRead& read : pending_reads) {
-    if (read.origin == id) answer(read.ticket, refusal(Refusal::not_leader));
+    if (read.origin == id) answer(read.ticket, refusal(Refusal::not_leader));  // panel: show
   }
   pending_reads.clear();
   forwarded_batch.reset();
@@ -125,7 +125,7 @@ void Raft::renew_lease() {
   lease_ticks_left -= std::min(lease_ticks_left, round_ticks);
 }
 
-void Raft::age_lease(std::uint64_t elapsed) {
+void Raft::age_lease(std::uint64_t elapsed) {  // panel: fold
   round_ticks += elapsed;
   lease_ticks_left -= std::min(lease_ticks_left, elapsed);
 }
@@ -148,6 +148,7 @@ void Raft::tick_reads() {
   age_lease(1);
   if (!forwarded_batch) return;
   ++ticks_since_forward;
+  // panel: show
   if (ticks_since_forward >= settings.timing.heartbeat_interval) send_read_index();  // again
 }
 

@@ -15,6 +15,7 @@ Answer Raft::propose(std::span<const Command> commands) {
   using enum Refusal;
   if (!leads()) return refusal(not_leader);
   if (is_transferring()) return refusal(transfer_in_progress);
+  // panel: show is_backlogged
   if (is_backlogged()) return refusal(too_much_uncommitted);  // rule: limit-uncommitted
 
   const LogIndex first = last_index().next();
@@ -74,6 +75,7 @@ bool Raft::can_send(const Progress& follower) const {
   if (needs_snapshot(follower)) return false;
   if (follower.in_flight.empty()) return true;
   const bool is_full = follower.in_flight.size() >= max_in_flight(follower.next_index);
+  // panel: show
   if (is_full) return false;                   // rule: limit-in-flight
   return follower.next_index <= last_index();  // a new commit index alone can wait for a reply
 }
@@ -138,7 +140,7 @@ void Raft::handle_append_entries_reply(ServerId sender, const AppendEntriesReply
 
 // The commit index advances afterward, in end_step.
 void Raft::handle_success(ServerId sender, const AppendEntriesReply& reply) {
-  progress(sender).acknowledge(reply.match_index);
+  progress(sender).acknowledge(reply.match_index);  // panel: show can_commit
   send_new_entries(progress(sender));
   continue_catch_up(sender);  // can change `followers`, so we keep no reference into it
   continue_snapshot_transfer(progress(sender));
@@ -180,7 +182,7 @@ void Raft::send_commit_index(Progress& follower) {
   }
 }
 
-Progress& Raft::progress(ServerId follower) {
+Progress& Raft::progress(ServerId follower) {  // panel: fold
   const auto found = std::ranges::find(followers, follower, &Progress::id);
   ensure(found != followers.end(), "a follower of this leader");
   return *found;
@@ -198,7 +200,7 @@ void Raft::advance_commit_index() {
   while (leads() && commit_index < last_index()) {
     const LogIndex n = highest_committable_index();
     if (n == commit_index) return;
-    commit_index = n;
+    commit_index = n;  // panel: show can_commit
     uncommitted.shrink_to(commit_index, log);
     for (Progress& follower : followers) {
       if (!follower.probing) send_append_entries(follower);

@@ -96,12 +96,12 @@ void Raft::mark_snapshot_corrupt() {
 // first one to succeed tells us that the snapshot is installed, even if its own reply was lost.
 
 // True if we have discarded the next entry that the follower needs.
-bool Raft::needs_snapshot(const Progress& follower) const {
+bool Raft::needs_snapshot(const Progress& follower) const {  // panel: fold
   return follower.next_index <= log.start();
 }
 
 // Runs with each heartbeat.
-void Raft::send_snapshots() {
+void Raft::send_snapshots() {  // panel: fold
   for (Progress& follower : followers) {
     // A follower that has stopped must not hold back compaction forever.
     follower.advance_pin();
@@ -128,7 +128,7 @@ void Raft::update_snapshot_transfer(Progress& follower) {
       follower.snapshot_transfer = SnapshotTransfer{.size = snapshot.size};
       follower.pin = LogPin{.after = last};
     }
-    follower.start_probing(last.next());
+    follower.start_probing(last.next());  // panel: show
   } else if (follower.match_index >= last) {
     follower.snapshot_transfer.reset();
   }

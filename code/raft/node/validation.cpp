@@ -1,5 +1,5 @@
-// Rejects input that no correct server could have produced, so that a corrupt message or disk
-// cannot crash us. This is no defense against a liar. gate.h has the checks that need no state.
+// Rejects a message that no correct server could have sent, so that a corrupt one cannot crash
+// us. This is no defense against a liar. gate.h has the checks that need no state.
 
 #include <algorithm>
 #include <variant>
@@ -56,17 +56,6 @@ bool Raft::has_valid_configurations(const AppendEntries& request) const {
     voters = next->voters;
   }
   return true;
-}
-
-bool Raft::is_valid(const Saved& saved) {
-  if (!well_formed(saved)) return false;
-  for (const Entry& entry : saved.log.entries()) {
-    const bool is_configuration = entry.kind == EntryKind::configuration;
-    if (is_configuration && !decode_configuration(entry.command)) return false;
-  }
-  // The snapshot must cover every entry before the start of the log.
-  if (saved.snapshot.last.index < saved.log.start()) return false;
-  return saved.snapshot == Snapshot{} || decode_configuration(saved.snapshot.members);
 }
 
 }  // namespace raft

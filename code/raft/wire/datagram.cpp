@@ -48,6 +48,13 @@ Message::Body read_as(FieldReader& in) {
   return message_with<M>(std::move(fields));
 }
 
+// Null unless the message belongs to a pre-vote.
+auto* poll_in(auto& body) {
+  if (auto* request = std::get_if<RequestPreVote>(&body)) return &request->poll;
+  auto* reply = std::get_if<RequestPreVoteReply>(&body);
+  return reply != nullptr ? &reply->poll : nullptr;
+}
+
 // How each kind of message is read, in the order of the kinds.
 template <class... Bodies>
 constexpr auto readers_of(const std::variant<Bodies...>*) {
@@ -79,7 +86,8 @@ std::string encode(const Datagram& datagram) {
   out.u64(datagram.sender);
   out.u64(datagram.receiver);
   out.u64(message.term.value);
-  out.u64(datagram.sent_at);
+  const std::uint64_t* poll = poll_in(message.body);
+  out.u64(poll != nullptr ? *poll : 0);
   std::visit([&](const auto& body) { FieldWriter(bytes).write(body.fields()); }, message.body);
   bytes.replace(0, checksum_size, checksum_of(bytes));
   return bytes;
@@ -99,12 +107,17 @@ std::expected<Datagram, std::string> decode(std::string_view bytes, const storag
   const ServerId to{in.u8()};
   Datagram datagram{.cluster = in.u64(), .sender = in.u64(), .receiver = in.u64()};
   const Term term{in.u64()};
-  datagram.sent_at = in.u64();
+  const std::uint64_t poll = in.u64();
   if (const storage::LogOwner meant{datagram.cluster, datagram.receiver}; meant != me) {
     return misdirected(meant, me);
   }
   auto body = read_body(kind, in.rest());
   if (!body) return std::unexpected(body.error());
+  if (std::uint64_t* field = poll_in(*body)) {
+    *field = poll;
+  } else if (poll != 0) {
+    return unreadable("it has a poll number, but is not part of a pre-vote");
+  }
   datagram.message = {.from = from, .to = to, .term = term, .body = std::move(*body)};
   return datagram;
 }

@@ -4,12 +4,15 @@
 /// at all, and stands for itself, whatever was lost before it.
 ///
 ///     datagram := checksum:u32 version:u8 kind:u8 from:u8 to:u8
-///                 cluster:u64 sender:u64 receiver:u64 term:u64 sent_at:u64 field*
+///                 cluster:u64 sender:u64 receiver:u64 term:u64 poll:u64 field*
 ///
 /// The checksum is the CRC-32C of all that follows it. It and the version stand there in every
 /// version of the format, so that another version is told from damage. `kind` is the message's
 /// place in Message::Body. So a new message joins at the end; one that changes, or leaves, makes
 /// another version. The fields are written as wire/fields.h says.
+///
+/// `poll` is the number of a pre-vote, and 0 in other messages. Release 0.9 ignores these bytes and
+/// writes 0, but it would reject a message with another field.
 ///
 /// This keeps out accidents: flipped bits, an old address that now belongs to another cluster. Who
 /// means harm can compute a checksum, too.
@@ -37,7 +40,6 @@ struct Datagram {
   std::uint64_t cluster = 0;   ///< of both
   std::uint64_t sender = 0;    ///< the member that speaks
   std::uint64_t receiver = 0;  ///< the member that is spoken to
-  std::uint64_t sent_at = 0;   ///< the sender's Lamport time, for a trace; 0: it keeps none
   Message message = {};
 
   friend bool operator==(const Datagram&, const Datagram&) = default;

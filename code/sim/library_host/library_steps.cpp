@@ -62,6 +62,7 @@ void add_fields(Values& fields, const RequestVote& request) {
 
 void add_fields(Values& fields, const RequestPreVote& request) {
   fields.add("last_log", request.last_log);
+  fields.add("poll", request.poll);
 }
 
 void add_fields(Values& fields, const RequestVoteReply& reply) {
@@ -70,6 +71,7 @@ void add_fields(Values& fields, const RequestVoteReply& reply) {
 
 void add_fields(Values& fields, const RequestPreVoteReply& reply) {
   fields.add("vote_granted", reply.vote_granted);
+  fields.add("poll", reply.poll);
 }
 
 void add_fields(Values& fields, const AppendEntries& request) {

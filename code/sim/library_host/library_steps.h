@@ -67,6 +67,7 @@ Counters counters_of(const auto& node) {
   RAFT_ADD_VARIABLE(written_index);
   RAFT_ADD_VARIABLE(votes);
   RAFT_ADD_VARIABLE(pre_votes);
+  RAFT_ADD_VARIABLE(poll);
   variables.add_followers(node.followers);
   RAFT_ADD_VARIABLE(peers);
   RAFT_ADD_VARIABLE(pending_change);

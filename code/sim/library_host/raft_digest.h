@@ -10,6 +10,8 @@
 /// - `saved_term_and_vote`: between steps, it equals `current_term` and `voted_for`.
 /// - `peers`, `uncommitted`, `since_snapshot`: computed from fields that are covered.
 /// - `last_read`: it only makes each read's number unlike all earlier ones.
+/// - `poll`: the same for pre-votes, which the model checker does not run.
+/// - `held`: only a Replica holds back a promotion, and the model checker runs none.
 /// - `size`: a transfer's size is that of the snapshot.
 /// - `effects`: null between steps.
 

@@ -3,6 +3,8 @@
 #include <gtest/gtest.h>
 
 #include <optional>
+#include <variant>
+#include <vector>
 
 #include "raft/node/cluster.h"
 
@@ -104,6 +106,64 @@ TEST(PreVote, a_request_from_the_leader_ends_it) {
   c.deliver(S1, S3);
   c.receive(S3, S2, 1, RequestPreVoteReply{.vote_granted = true});
   EXPECT_EQ(c.term_of(S3), 1);
+}
+
+// S3 starts a poll. Returns S2's grant, which the network holds back.
+std::vector<Message> delayed_grant(PreVoteCluster& c) {
+  c.miss_leader({S2});
+  c.timeout(S3);
+  c.deliver(S3, S2);
+  EXPECT_TRUE(c.sent<RequestPreVoteReply>(S2).value().vote_granted);
+  return c.take(S2, S3);
+}
+
+TEST(PreVote, a_grant_counts_only_toward_its_own_poll) {
+  PreVoteCluster c;
+  const std::vector<Message> first = delayed_grant(c);
+  const std::vector<Message> second = delayed_grant(c);
+  c.deliver(first.at(0));
+  EXPECT_EQ(c.term_of(S3), 1);
+  c.deliver(second.at(0));
+  EXPECT_EQ(c.term_of(S3), 2);
+}
+
+TEST(PreVote, a_grant_from_before_a_restart_does_not_count) {
+  PreVoteCluster c;
+  const std::vector<Message> grant = delayed_grant(c);
+  raft::Setup setup = c[S3].settings;
+  ++setup.seed;
+  Raft restarted(setup);
+  Effects effects;
+  ASSERT_TRUE(restarted.restore(c.disk(S3), effects));
+  restarted.step(ElectionTimeout{}, effects);
+  restarted.step(grant.at(0), effects);
+  EXPECT_EQ(restarted.current_term, Term{1});
+}
+
+// Release 0.9 neither reads nor writes a poll's number.
+void deliver_with_old_servers(Cluster& c, ServerSet old_servers) {
+  while (!c.in_flight().empty()) {
+    std::vector<Message> messages = c.in_flight();
+    c.drop();
+    for (Message& message : messages) {
+      if (old_servers.contains(message.from) || old_servers.contains(message.to)) {
+        if (auto* request = std::get_if<RequestPreVote>(&message.body)) request->poll = 0;
+        if (auto* reply = std::get_if<RequestPreVoteReply>(&message.body)) reply->poll = 0;
+      }
+      c.deliver(message);
+    }
+  }
+}
+
+TEST(PreVote, elects_a_leader_in_each_phase_of_a_rolling_upgrade) {
+  for (const ServerSet old_servers : std::vector<ServerSet>{{}, {S2}, {S3}, {S2, S3}}) {
+    PreVoteCluster c;
+    c.crash(S1);
+    c.miss_leader({S2, S3});
+    c.timeout(S3);
+    deliver_with_old_servers(c, old_servers);
+    EXPECT_TRUE(c.leads(S3)) << "with release 0.9 on " << to_string(old_servers);
+  }
 }
 
 TEST(PreVote, a_candidate_that_starts_one_can_still_win_its_election) {

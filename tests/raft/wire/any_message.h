@@ -57,7 +57,8 @@ class AnyValues {
     FieldsOf<M> fields;
     each_named<M>(fields, [&](std::string_view, auto& field) { fill(field); });
     Datagram datagram{.message = {.body = message_with<M>(std::move(fields))}};
-    fill(datagram.cluster), fill(datagram.sender), fill(datagram.receiver), fill(datagram.sent_at);
+    fill(datagram.cluster), fill(datagram.sender), fill(datagram.receiver);
+    if constexpr (requires { M::poll; }) fill(std::get<M>(datagram.message.body).poll);
     fill(datagram.message.from), fill(datagram.message.to), fill(datagram.message.term);
     return datagram;
   }

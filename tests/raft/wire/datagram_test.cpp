@@ -110,13 +110,26 @@ std::vector<std::uint32_t> fingerprints(const std::variant<Bodies...>*) {
 // put here what the failure shows. A new message at the end changes nothing for the others.
 TEST(TheFormat, IsThatOfItsVersion) {
   const std::vector<std::uint32_t> version_1{
-      165362229, 573093402,  2898247139, 4136633914, 4217490651, 3424239685, 433095363,
-      993661200, 3306619456, 2727510546, 726965019,  4290176217, 1455928056};
+      1611477640, 185355486,  974771820, 2267423882, 2091073367, 4184077228, 1683541162,
+      1186094969, 3097447465, 883902756, 726965019,  4290176217, 1861426315};
   ASSERT_EQ(format_version, 1);
   std::vector<std::uint32_t> now = fingerprints(static_cast<const Message::Body*>(nullptr));
   ASSERT_GE(now.size(), version_1.size());
   now.resize(version_1.size());
   EXPECT_EQ(now, version_1);
+}
+
+// Release 0.9 rejects a longer message. It ignores the last 8 bytes of the header, and writes 0.
+TEST(TheFormat, HasThePollNumberInTheHeader) {
+  const auto expect_only_header_differs = [](auto body) {
+    std::string expected = encode({.message = {.body = body}});
+    ASSERT_EQ(expected.substr(40, 8), std::string(8, '\0'));
+    expected[40] = 7;
+    body.poll = 7;
+    EXPECT_EQ(encode({.message = {.body = body}}), sealed(expected));
+  };
+  expect_only_header_differs(RequestPreVote{});
+  expect_only_header_differs(RequestPreVoteReply{.vote_granted = true});
 }
 
 // docs/formats.md says so.
@@ -176,6 +189,7 @@ TEST(ADatagram, ForSomebodyElseIsRefused) {
 
 TEST(ADatagram, ThatNoProgramWroteIsRefused) {
   EXPECT_EQ(refusal(sealed(with_byte(5, 99))), "malformed message: there is no kind 99");
+  EXPECT_THAT(refusal(sealed(with_byte(40, 1))), HasSubstr("is not part of a pre-vote"));
   EXPECT_THAT(refusal(sealed(with_byte(header_size, 2))),
               HasSubstr("a flag is neither yes nor no"));
   EXPECT_THAT(refusal(sealed(encode(vote_for(ServerId{1})) + "x")),

@@ -65,6 +65,7 @@ constexpr auto needed_rules = std::to_array<NeededRule>({
      "diagrams/10-availability/own-copy"},
     {"pre-vote", "availability", "Steady Leadership",
      "diagrams/10-availability/removed-while-away"},
+    {"match-poll", "availability", "", "diagrams/10-availability/late-pre-vote"},
     {"ignore-disruptive-servers", "availability", "Steady Leadership",
      "diagrams/10-availability/removed-while-away"},
     {"check-quorum", "availability", "Progress", "diagrams/10-availability/one-way"},

@@ -10,11 +10,6 @@ NODE = CODE / "raft/node"
 SIMULATION = CODE / "sim/simulation"
 LIBRARY_HOST = CODE / "sim/library_host"
 
-# Rules of the plain raft.h that have no line of that name in the library, and why.
-RULES_WITHOUT_A_LINE = {
-    "match-poll": "the library's pre-votes carry no poll number; one would change the wire format",
-}
-
 # The other plain files that have rules. They are not Raft itself, so each has a reason, and the
 # place that does the same job, if there is one.
 OTHER_FILES = {
@@ -58,11 +53,10 @@ class SharedRules(unittest.TestCase):
     def setUp(self) -> None:
         self.library = rules_in(NODE.glob("*.cpp"))
 
-    def test_the_library_has_each_rule_of_the_plain_raft_unless_the_table_says_why(self) -> None:
+    def test_the_library_has_each_rule_of_the_plain_raft(self) -> None:
         plain = rules_in(CODE.glob("plain/*/raft.h"))
         self.assertIn("election-restriction", plain)
-        self.assertEqual(plain - self.library, set(RULES_WITHOUT_A_LINE),
-                         "mark the line in code/raft/node/, or update RULES_WITHOUT_A_LINE")
+        self.assertEqual(plain - self.library, set(), "mark the line in code/raft/node/")
 
     def test_the_table_covers_the_other_plain_files_with_rules(self) -> None:
         sources = [path for path in CODE.glob("plain/*/*") if path.suffix in (".h", ".cpp")]
@@ -76,6 +70,18 @@ class SharedRules(unittest.TestCase):
         listed = set(re.findall(r"[a-z]+(?:-[a-z]+)+", table))
         self.assertIn("election-restriction", listed)
         self.assertEqual(listed - self.library, set())
+
+
+class PanelMarks(unittest.TestCase):
+    def test_each_is_inside_a_function_and_names_only_functions_that_exist(self) -> None:
+        source = "".join(read(path) for path in NODE.glob("*.cpp"))
+        functions = set(re.findall(r"Raft::(\w+)\(", source))
+        marks = re.findall(r"^(.*)// panel:(.*)", source, re.MULTILINE)
+        self.assertTrue(marks)
+        for code, mark in marks:
+            self.assertNotEqual(code, "", f"move the mark '{mark}' into its function")
+            self.assertRegex(mark, r"^ (fold|show( \w+)*)$")
+            self.assertEqual(set(mark.split()[1:]) - functions, set())
 
 
 class Fields(unittest.TestCase):

@@ -108,7 +108,7 @@ class LibrarySteps(unittest.TestCase):
         for path, listing in re.findall(r"(?s)  (code/\S+)\n(.*?)(?=  code/|  also ran)", text):
             source = (ROOT / path).read_text(encoding="utf-8").splitlines()
             for number, code in re.findall(r"(?m)^ +(?:yes|no|-)? +(\d+) (?!calls)(.*)", listing):
-                self.assertEqual(code, source[int(number) - 1])
+                self.assertEqual(code, source[int(number) - 1].split("// panel:")[0].rstrip())
                 rows += 1
         self.assertGreater(rows, 20)
 
@@ -147,14 +147,10 @@ class LibrarySteps(unittest.TestCase):
         _, steps = replay(scenario, "--bug", "applies-only-last")
         self.assertTrue(any("end_step" in step.shown for step in steps))
 
-    def test_the_rules_for_folding_name_code_that_exists(self) -> None:
-        rules = (ROOT / "code/analysis/rendering/library_listing.cpp").read_text(encoding="utf-8")
-        source = "".join(file.read_text(encoding="utf-8")
-                         for file in (ROOT / "code/raft/node").iterdir())
-        texts = re.findall(r'"([^"]+)"', "".join(re.findall(r"(?s)\[\] = \{.*?\};", rules)))
-        self.assertGreater(len(texts), 40)
-        for text in texts:
-            self.assertTrue((f"{text}(" if text.isidentifier() else text) in source, text)
+    def test_the_marks_for_folding_are_left_out(self) -> None:
+        page = saved(TOUR, "run.html")
+        self.assertIn("// rule: limit-in-flight", page)
+        self.assertNotIn("// panel:", page)
 
     def test_an_idle_tick_leaves_nothing_but_still_counts(self) -> None:
         scenario = "node availability\ntimeout S1\ndeliver all\ncrash S1\nrun 1s\n"
