@@ -4,34 +4,34 @@
 
 namespace raft::net {
 
-bool RequestQueue::push(Request request, Callback done) {
+bool RequestQueue::push(Request request, Callback done, bool blocking) {
   std::unique_lock lock(mutex_);
+  const Usage others = pending_ + queued_;
   const std::size_t size = request.bytes.size();
-  std::optional<Error> error = closed_ ? closed_ : check_limits(pending_ + queued_, size);
-  const std::size_t queued_errors = items_.size() - queued_.count;
-  if (closed_ || (error && queued_errors >= PendingRequests::max_count)) {
+  std::optional<Error> error = closed_ ? closed_ : check_limits(others, size);
+  if (error && (closed_ || blocking || others.count >= 2 * PendingRequests::max_count)) {
     lock.unlock();
     done(std::unexpected(*std::move(error)));
     return false;
   }
   if (error) {
-    items_.push_back({std::unexpected(*std::move(error)), std::move(done)});
+    calls_.emplace_back(std::unexpected(*std::move(error)), std::move(done), blocking);
   } else {
-    items_.push_back({std::move(request), std::move(done)});
-    queued_ = queued_ + Usage{.count = 1, .bytes = size};
+    calls_.emplace_back(std::move(request), std::move(done), blocking);
+    queued_.bytes += size;
   }
-  return items_.size() == 1;
+  return ++queued_.count == 1;
 }
 
-void RequestQueue::take(std::vector<Item>& items) {
+void RequestQueue::take(std::vector<Call>& calls) {
   const std::lock_guard lock(mutex_);
-  items.swap(items_);
+  calls.swap(calls_);
   pending_ = pending_ + std::exchange(queued_, {});
 }
 
 bool RequestQueue::empty() {
   const std::lock_guard lock(mutex_);
-  return items_.empty();
+  return calls_.empty();
 }
 
 void RequestQueue::set_pending(Usage pending) {
@@ -42,10 +42,10 @@ void RequestQueue::set_pending(Usage pending) {
 void RequestQueue::close(const Error& error) {
   std::unique_lock lock(mutex_);
   closed_ = error;
-  std::vector<Item> items = std::exchange(items_, {});
+  std::vector<Call> calls = std::exchange(calls_, {});
   queued_ = {};
   lock.unlock();
-  for (Item& item : items) item.done(std::unexpected(error));
+  for (Call& call : calls) call.done(std::unexpected(error));
 }
 
 }  // namespace raft::net

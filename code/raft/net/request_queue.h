@@ -1,44 +1,36 @@
 #pragma once
 /// @file
-/// Carries requests from the application's threads to the replica's thread.
+/// Carries calls from the application's threads to the replica. It has a lock of its own, so a
+/// caller never waits for a turn.
 
-#include <expected>
 #include <mutex>
 #include <optional>
 #include <vector>
 
-#include "raft/core/move_only_function.h"
 #include "raft/replica/pending_requests.h"
+#include "raft/replica/replica_core.h"
 
 namespace raft::net {
 
-/// Queued requests count toward the limits on pending requests, so those limits hold even while the
-/// replica's thread is inside the state machine. Thread-safe.
+/// Queued calls count toward the limits on pending requests. Thread-safe.
 class RequestQueue {
  public:
-  using Callback = MoveOnlyFunction<void(Result)>;
-
-  struct Item {
-    /// A request that exceeds a limit is replaced by its error, which frees its bytes at once.
-    std::expected<Request, Error> request;
-    Callback done;
-  };
-
-  /// Returns whether the queue was empty. If it is closed, or has no room even for an error, `done`
-  /// is called on this thread.
-  bool push(Request request, Callback done);
-  /// Moves the queued items into `items`, which must be empty.
-  void take(std::vector<Item>& items);
+  /// Returns whether the queue was empty. A rejection is normally queued too, so that a callback
+  /// which retries does not call itself. But `done` is called on this thread if the call is
+  /// blocking, the queue is closed, or there is no room even for an error.
+  bool push(Request request, Callback done, bool blocking);
+  /// Moves the queued calls into `calls`, which must be empty.
+  void take(std::vector<Call>& calls);
   bool empty();
-  /// The requests that were taken and have no result yet, and those that followers have forwarded.
+  /// What ReplicaCore::pending() returns.
   void set_pending(Usage pending);
-  /// Rejects the queued requests and all later ones with this error.
+  /// Rejects the queued calls and all later ones with this error.
   void close(const Error& error);
 
  private:
   std::mutex mutex_;
-  std::vector<Item> items_;
-  Usage queued_;  // without those that exceed a limit
+  std::vector<Call> calls_;
+  Usage queued_;
   Usage pending_;
   std::optional<Error> closed_;
 };

@@ -2,14 +2,25 @@
 /// @file
 /// The interface that an application implements to be replicated (net/replica.h).
 
+#include <cstdint>
+#include <istream>
+#include <ostream>
+#include <sstream>
 #include <string>
 #include <string_view>
+#include <utility>
+
+#include "raft/core/move_only_function.h"
 
 namespace raft::net {
 
-/// The replicated state. The replica calls one method at a time, so none needs a lock. An exception
-/// fails a query, and otherwise stops the replica. Each call should return well within the election
-/// timeout, because the same thread sends heartbeats between calls.
+/// Writes the state of one moment to a stream. The replica calls it at most once, and destroys it,
+/// on a thread of its own, while later commands are applied. So it must share no data that those
+/// change. Once the stream has failed, the snapshot is no longer needed and it may return early.
+using SnapshotView = MoveOnlyFunction<void(std::ostream&)>;
+
+/// The replicated state. The replica calls one method at a time, so none needs a lock, and a call
+/// may take any time. An exception fails a query, and otherwise stops the replica.
 class StateMachine {
  public:
   /// Stop the replica before you destroy its state machine.
@@ -28,6 +39,39 @@ class StateMachine {
   /// Replaces the whole state with a snapshot from this or another replica. Returning false stops
   /// the replica.
   virtual bool restore(std::string_view snapshot) = 0;
+
+  /// The replica takes its snapshots through this. By default it calls snapshot().
+  virtual SnapshotView snapshot_view() const {
+    return [bytes = snapshot()](std::ostream& out) { out << bytes; };
+  }
+  /// The replica restores through this. By default it reads all `size` bytes and calls restore().
+  virtual bool restore_stream(std::istream& in, std::uint64_t size) {
+    std::string bytes(size, '\0');
+    return in.read(bytes.data(), static_cast<std::streamsize>(size)) && restore(bytes);
+  }
+};
+
+/// A state machine that is too large to serialize in one call, or to have in memory twice.
+/// Implement apply(), query() and these two methods.
+class StreamingStateMachine : public StateMachine {
+ public:
+  /// Returns a frozen view of the state. Commands wait for this call, but not for the view.
+  SnapshotView snapshot_view() const override = 0;
+  /// Replaces the whole state with the `size` bytes that a view has written. If the file cannot be
+  /// read or is corrupt, the stream ends early. Returning false stops the replica.
+  bool restore_stream(std::istream& in, std::uint64_t size) override = 0;
+
+  /// Collects the bytes of a view. The replica does not call it, but your tests can.
+  std::string snapshot() const final {
+    std::ostringstream out;
+    snapshot_view()(out);
+    return std::move(out).str();
+  }
+  /// The inverse of snapshot().
+  bool restore(std::string_view snapshot) final {
+    std::istringstream in{std::string(snapshot)};
+    return restore_stream(in, snapshot.size());
+  }
 };
 
 }  // namespace raft::net

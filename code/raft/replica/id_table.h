@@ -21,22 +21,15 @@ class IdTable {
 
   std::size_t size() const { return size_; }
 
-  /// Returns the value's ID. Invalidates pointers to other values.
-  std::uint64_t add(Value value) {
+  /// Adds a default value, and returns its ID. Invalidates pointers to other values.
+  std::uint64_t add() {
     if (4 * size_ >= 3 * slots_.size()) grow();
     ++last_id_;
     while (slot(last_id_).value) ++last_id_;
-    slot(last_id_) = {last_id_, std::move(value)};
+    slot(last_id_).id = last_id_;
+    slot(last_id_).value.emplace();
     ++size_;
     return last_id_;
-  }
-
-  /// Stores a value under an ID from another table. The IDs in that one never collide, so this one
-  /// grows no larger. Do not mix this with add() or for_each().
-  void insert(std::uint64_t id, Value value) {
-    while (slot(id).value) grow();
-    slot(id) = {id, std::move(value)};
-    ++size_;
   }
 
   /// Null if there is no such value.
@@ -56,13 +49,14 @@ class IdTable {
   void for_each(Visitor visit) {
     // Only the slots of the IDs since the oldest value can be in use.
     const std::uint64_t count = std::min<std::uint64_t>(last_id_ + 1 - oldest_id_, slots_.size());
-    oldest_id_ = last_id_ + 1;
+    std::uint64_t oldest = last_id_ + 1;
     for (std::uint64_t id = last_id_ + 1 - count; id <= last_id_; ++id) {
       Slot& current = slot(id);
       if (!current.value) continue;
-      oldest_id_ = std::min(oldest_id_, current.id);
+      oldest = std::min(oldest, current.id);
       visit(current.id, *current.value);
     }
+    oldest_id_ = oldest;  // only now, in case `visit` throws
   }
 
  private:

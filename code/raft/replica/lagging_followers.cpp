@@ -79,6 +79,12 @@ void LaggingFollowers::slowed_down(std::uint64_t now, LogIndex applied) {
   }
 }
 
+void LaggingFollowers::end_slowdowns() {
+  for (auto& [id, follower] : followers_) {
+    follower = {.applied = follower.applied, .behind_until = follower.behind_until};
+  }
+}
+
 void LaggingFollowers::end_slowdown(ReplicaId id, Follower& follower, const char* reason) {
   follower.sample.reset();
   if (!std::exchange(follower.slowed_down, false)) return;

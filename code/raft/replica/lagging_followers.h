@@ -1,6 +1,6 @@
 #pragma once
 /// @file
-/// What a leader knows about followers whose state machines are far behind.
+/// What a replica knows about peers whose state machines are far behind.
 ///
 /// Under full load, a follower that is only as fast as its leader would never catch up, so the
 /// leader slows down for it. The leader keeps measuring whether that helps, and stops if it does
@@ -39,7 +39,7 @@ class LaggingFollowers {
   /// The slowdown has delayed a command. Under light load it never does.
   void slowed_down(std::uint64_t now, LogIndex applied);
   /// This replica no longer leads.
-  void clear() { followers_.clear(); }
+  void end_slowdowns();
 
  private:
   // The start of a period in which the two state machines' progress is compared.

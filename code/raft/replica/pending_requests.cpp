@@ -3,20 +3,24 @@
 namespace raft::net {
 namespace {
 
-std::string encode_response(RequestId id, const Result& result) {
+using State = PendingRequest::State;
+
+std::string encode_response(std::uint64_t tag, const Result& result) {
   using enum ResponseFrame::Outcome;
   if (!result) {
     const auto outcome = result.error().kind == Error::Kind::rejected ? rejected : unknown;
-    return encode(ResponseFrame{id, outcome, result.error().message});
+    return encode(ResponseFrame{tag, outcome, result.error().message});
   }
-  if (result->size() <= max_command_bytes) return encode(ResponseFrame{id, applied, *result});
-  return encode(ResponseFrame{id, unknown, "the result is too large to return from the leader"});
+  if (result->size() <= max_command_bytes) return encode(ResponseFrame{tag, applied, *result});
+  return encode(ResponseFrame{tag, unknown, "the result is too large to return from the leader"});
 }
 
-std::string describe_timeout(const PendingRequests::Entry& entry, bool behind) {
-  if (entry.queued) return "timed out behind earlier requests";
-  if (!entry.reason.empty()) return "timed out: " + entry.reason;
-  if (!entry.in_flight) return "timed out: no leader";
+std::string describe_timeout(const PendingRequest& request, bool behind) {
+  if (request.state == State::held || request.state == State::readable) {
+    return "timed out behind earlier requests";
+  }
+  if (!request.reason.empty()) return "timed out: " + request.reason;
+  if (request.state == State::waiting) return "timed out: no leader";
   return behind ? "timed out while the state machine was applying earlier commands"
                 : "timed out: no response from the leader or from a majority";
 }
@@ -29,6 +33,10 @@ Result rejection(std::string message) {
 
 Result permanent_rejection(std::string message) {
   return std::unexpected(Error{Error::Kind::rejected, std::move(message), /*permanent=*/true});
+}
+
+Result unknown_outcome(std::string message) {
+  return std::unexpected(Error{Error::Kind::unknown, std::move(message)});
 }
 
 std::optional<Error> check_limits(Usage others, std::size_t size) {
@@ -44,11 +52,24 @@ std::optional<Error> check_limits(Usage others, std::size_t size) {
   return std::nullopt;
 }
 
-RequestId PendingRequests::add(Entry entry) {
-  const std::size_t size = entry.request.bytes.size();
+// ---- Accepting
+
+// The callback moves last, so that it is not lost if memory runs out.
+RequestId PendingRequests::add(Call& call, std::optional<Origin> origin, std::uint64_t deadline) {
+  if (!call.request) {
+    complete(call.done, call.blocking, std::unexpected(call.request.error()));
+    return 0;
+  }
+  const std::size_t size = call.request->bytes.size();
   std::optional<Error> error = check_limits(usage(), size);
+  const RequestId id = records_.add();
+  PendingRequest& added = *find(id);
+  added.request = *std::move(call.request);
+  added.done = std::exchange(call.done, nullptr);
+  added.blocking = call.blocking;
+  added.origin = origin;
+  added.deadline = deadline;
   bytes_ += size;
-  const RequestId id = entries_.add(std::move(entry));
   if (error) {
     finish(id, std::unexpected(*std::move(error)));
   } else {
@@ -57,20 +78,27 @@ RequestId PendingRequests::add(Entry entry) {
   return id;
 }
 
-std::vector<RequestId> PendingRequests::take_ready() {
-  std::erase_if(ready_, [this](RequestId id) { return find(id) == nullptr; });
-  for (const RequestId id : ready_) {
-    Entry& entry = *find(id);
-    entry.in_flight = true;
-    entry.reason.clear();
-  }
-  return std::exchange(ready_, {});
+void PendingRequests::note_addition(RequestId id) {
+  PendingRequest& request = *find(id);
+  additions_.emplace(id, request.request);
+  request.addition = id;
+}
+
+// ---- Attempts
+
+PendingRequest* PendingRequests::find_in_flight(RequestId id) {
+  PendingRequest* const request = find(id);
+  return request != nullptr && request->state == State::in_flight ? request : nullptr;
+}
+
+void PendingRequests::take_ready(std::vector<RequestId>& ids) {
+  ids.clear();
+  ids.swap(ready_);
+  std::erase_if(ids, [this](RequestId id) { return find(id) == nullptr; });
 }
 
 void PendingRequests::hold(RequestId id) {
-  Entry& entry = *find(id);
-  entry.in_flight = false;
-  entry.queued = true;
+  find(id)->state = State::held;
   held_.push_back(id);
 }
 
@@ -78,50 +106,81 @@ RequestId PendingRequests::release_held() {
   while (!held_.empty()) {
     const RequestId id = held_.front();
     held_.pop_front();
-    if (Entry* const entry = find(id)) {
-      entry->in_flight = true;
-      entry->queued = false;
-      return id;
-    }
+    if (find(id) != nullptr) return id;
   }
   return 0;
 }
 
-void PendingRequests::finish(RequestId id, Result result) {
-  const Entry* const entry = find(id);
-  if (entry == nullptr) return;
-  if (const auto& origin = entry->origin) {
-    out_.frames.emplace_back(origin->replica, encode_response(origin->id, result));
-  } else {
-    out_.results.emplace_back(id, std::move(result));
-  }
-  remove(id);
+RequestId PendingRequests::renew(RequestId id) {
+  const RequestId renewed = records_.add();
+  *find(renewed) = std::move(*find(id));
+  records_.erase(id);
+  return renewed;
+}
+
+void PendingRequests::start_attempt(PendingRequest& request, std::size_t bytes) {
+  request.state = State::in_flight;
+  request.reason.clear();
+  request.bytes = bytes;
+  bytes_in_flight_ += bytes;
+}
+
+void PendingRequests::end_attempt(PendingRequest& request) {
+  bytes_in_flight_ -= std::exchange(request.bytes, 0);
+  request.state = State::waiting;
+  request.orphaned_at.reset();
 }
 
 // A forwarded request goes back to its origin, which has the caller's deadline.
 void PendingRequests::retry(RequestId id, std::string_view reason) {
-  Entry* const entry = find(id);
-  if (entry == nullptr) return;
-  if (const auto& origin = entry->origin) {
-    const ResponseFrame response{origin->id, ResponseFrame::Outcome::retry, reason};
-    out_.frames.emplace_back(origin->replica, encode(response));
+  PendingRequest* const request = find(id);
+  if (request == nullptr) return;
+  if (const auto& origin = request->origin) {
+    const ResponseFrame response{origin->tag, ResponseFrame::Outcome::retry, reason};
+    out_.responses.emplace_back(origin->replica, encode(response));
     return remove(id);
   }
-  entry->in_flight = false;
-  entry->leader = 0;
-  entry->ticks_since_leader_change = 0;
-  entry->reason = reason;
+  end_attempt(*request);
+  request->reason = reason;
   retrying_.push_back(id);
 }
 
-void PendingRequests::tick(std::uint64_t now, ReplicaId leader, std::uint64_t grace, bool behind) {
-  entries_.for_each([&](RequestId id, Entry& entry) {
-    if (entry.leader != 0 && entry.leader != leader) ++entry.ticks_since_leader_change;
-    if (entry.ticks_since_leader_change > grace) {
-      fail(id, "the leader changed before it responded");
-    } else if (now >= entry.deadline) {
-      fail(id, describe_timeout(entry, behind));
-    }
+// ---- Results
+
+void PendingRequests::finish(RequestId id, Result result) {
+  PendingRequest* const request = find(id);
+  if (request == nullptr) return;
+  if (const auto& origin = request->origin) {
+    out_.responses.emplace_back(origin->replica, encode_response(origin->tag, result));
+  } else {
+    complete(request->done, request->blocking, std::move(result));
+  }
+  remove(id);
+}
+
+void PendingRequests::complete(Callback& done, bool blocking, Result result) {
+  if (!blocking && result) callback_bytes_ += result->size();
+  Completion& completion = (blocking ? out_.results : callbacks_).emplace_back();
+  completion.done = std::exchange(done, nullptr);
+  completion.result = std::move(result);
+}
+
+void PendingRequests::take_callbacks(std::vector<Completion>& callbacks) {
+  callbacks.swap(callbacks_);
+  callback_bytes_ = 0;
+}
+
+void PendingRequests::fail(RequestId id, const std::string& reason, bool permanent) {
+  const PendingRequest& request = *find(id);
+  if (request.state == State::in_flight && request.request.kind != Request::Kind::read) {
+    return finish(id, unknown_outcome(reason));
+  }
+  finish(id, permanent ? permanent_rejection(reason) : rejection(reason));
+}
+
+void PendingRequests::tick(std::uint64_t now, bool behind) {
+  records_.for_each([&](RequestId id, const PendingRequest& request) {
+    if (now >= request.deadline) fail(id, describe_timeout(request, behind));
   });
   while (!held_.empty() && find(held_.front()) == nullptr) held_.pop_front();
   ready_.insert(ready_.end(), retrying_.begin(), retrying_.end());
@@ -129,8 +188,9 @@ void PendingRequests::tick(std::uint64_t now, ReplicaId leader, std::uint64_t gr
 }
 
 void PendingRequests::fail_all(const std::string& reason) {
-  entries_.for_each([&](RequestId id, const Entry& entry) {
-    if (entry.origin && !entry.in_flight) return retry(id, "the leader has stopped");
+  records_.for_each([&](RequestId id, const PendingRequest& request) {
+    const bool had_no_effect = request.state == State::waiting || request.state == State::held;
+    if (request.origin && had_no_effect) return retry(id, "the leader has stopped");
     fail(id, reason, /*permanent=*/true);
   });
   ready_.clear();
@@ -138,17 +198,12 @@ void PendingRequests::fail_all(const std::string& reason) {
   held_.clear();
 }
 
-void PendingRequests::fail(RequestId id, const std::string& reason, bool permanent) {
-  const Entry& entry = *find(id);
-  if (entry.in_flight && entry.request.kind != Request::Kind::read) {
-    return finish(id, std::unexpected(Error{Error::Kind::unknown, reason}));
-  }
-  finish(id, permanent ? permanent_rejection(reason) : rejection(reason));
-}
-
 void PendingRequests::remove(RequestId id) {
-  bytes_ -= find(id)->request.bytes.size();
-  entries_.erase(id);
+  PendingRequest& request = *find(id);
+  end_attempt(request);
+  bytes_ -= request.request.bytes.size();
+  if (request.addition != 0) additions_.erase(request.addition);
+  records_.erase(id);
 }
 
 }  // namespace raft::net

@@ -1,166 +1,52 @@
 #include "raft/replica/replica_core.h"
 
 #include <algorithm>
-#include <memory>
-#include <utility>
 #include <variant>
 
 #include "raft/coordination/backlog.h"
-#include "raft/replica/replica_admission.h"
-#include "raft/replica/replica_core_impl.h"
+#include "raft/replica/commit_notices.h"
+#include "raft/replica/dispatcher.h"
+#include "raft/replica/machine_scheduler.h"
+#include "raft/replica/snapshot_fetcher.h"
 #include "raft/wire/datagram.h"
 
 namespace raft::net {
 
-// A leader appends a configuration only after the previous one has committed.
-const Configuration& ReplicaCore::Impl::committed_configuration() const {
-  return node().configuration_committed() ? configuration() : node().previous_configuration();
-}
+// Each part has its own state, and uses only parts above it.
+struct ReplicaCore::Parts {
+  Parts(const Settings& settings, ServerCore<Raft> server) : replica(settings, std::move(server)) {}
 
-ReplicaId ReplicaCore::Impl::leader() const {
-  const auto known = node().known_leader();
-  if (!known) return 0;
-  if (*known == slot()) return self();
-  // A joining or removed replica starts no election, so Raft never makes it forget a dead leader.
-  return node().ticks_since_leader > timing().election_timeout_max ? 0 : leader_;
-}
+  LocalReplica replica;
+  // The IDs start at a random number, so that a response from before a restart matches none.
+  PendingRequests pending{AttemptTag{stirred(replica.settings.log.salt)}.sequence() / 2,
+                          replica.out};
+  Proposals proposals{replica, pending};
+  Reads reads{replica, pending};
+  Forwarder forwarder{replica, pending};
+  Backlog backlog{replica};
+  SnapshotTaker snapshots{replica};
+  SnapshotFetcher fetcher{replica, backlog, snapshots};
+  MachineScheduler machine{replica, pending, proposals, reads, backlog, snapshots};
+  Leadership leadership{replica, backlog};
+  MembershipChanges changes{replica, pending, leadership, snapshots};
+  Peers peers{replica, pending};
+  Dispatcher dispatcher{replica, pending, {proposals, reads, forwarder, changes},
+                        peers,   backlog, leadership};
+  CommitNotices commit_notices;
 
-bool ReplicaCore::Impl::receive_raft(ReplicaId sender, std::string_view datagram) {
-  auto decoded = wire::decode(datagram, settings_.log.owner);
-  if (!decoded || decoded->sender != sender || decoded->message.from != slot_of(sender)) {
-    return false;
-  }
-  Message& message = decoded->message;
-  const std::uint64_t waiting = commit_index().value - server_.executed().value;
-  if (pacer().full(waiting) && std::holds_alternative<AppendEntries>(message.body)) {
-    message.body = coordination::heartbeat_at(node().log, commit_index());
-  }
-  message.from_member = {sender};
-  message.to_member = {self()};
-  if (!admission_.may_receive(message)) return true;
-  report_members(message);
-  const auto leadership = [this] { return std::pair(term(), node().known_leader()); };
-  const auto before = leadership();
-  if (!is_early_acknowledgment(sender, message)) server_.handle(message);
-  // The roster may not have the leader yet, or have an uncommitted member in its slot.
-  if (leadership() != before && node().known_leader() == slot_of(sender)) leader_ = sender;
-  if (message.term != term()) return true;
-  if (std::holds_alternative<AppendEntries>(message.body) ||
-      std::holds_alternative<InstallSnapshot>(message.body)) {
-    leader_in_doubt_ = false;
-  } else if (std::holds_alternative<AppendEntriesReply>(message.body) ||
-             std::holds_alternative<InstallSnapshotReply>(message.body)) {
-    probe_.receive(sender);
-    if (change_ && change_->member == sender) change_->replied_at = now_;
-  }
-  return true;
-}
+  std::uint64_t last_turn = 0;      // a tick
+  std::uint64_t reads_until = 0;    // a tick
+  Configuration members_in_status;  // at the last update_status()
 
-void ReplicaCore::Impl::advance() {
-  start_attempts();
-  settle_change();  // before the next change can replace the configuration
-  change_queue_.poll();
-  successor_.poll(voters_to_avoid());
-  transfer_if_behind();
-  RaftServer::Outputs outputs;
-  run_server(outputs);
-  if (const auto& failure = server_.machine().failure()) {
-    return stop(*failure + " at entry " + to_string(server_.executed()));
-  }
-  if (const auto& error = server_.stopped()) return stop(error->text);
-  if (leads()) led_term_ = term();
-  out_.disk = std::move(outputs.disk);
-  send(std::move(outputs.messages));
-  for (Reply& reply : outputs.replies) handle_reply(reply);
-  run_queries();
-  settle_change();
-  review_attempts();
-  if (const auto file = server_.take_corrupt_snapshot()) {
-    out_.log.push_back("snapshot " + *file + " is corrupt and will be replaced; check the disk");
-  }
-  if (const auto error = admission_.take_error()) {
-    out_.log.push_back("cannot vote or replicate until this start is recorded: " + *error);
-  }
-  update_peers();
-  report_leader();
-  if (graceful_stop_.begun() &&
-      graceful_stop_.poll(connected_slots(), !pending_.empty(), server_.executed())) {
-    stopped_ = stop_reason_;
-  }
-}
-
-void ReplicaCore::Impl::transfer_if_behind() {
-  const bool behind = leads() && pacer().far_behind();
-  const ServerSet avoided =
-      behind ? lagging_followers_.slots(now_) | (configuration().voters - connected_slots())
-             : ServerSet{};
-  const auto successor = lagging_leader_.poll(behind, avoided);
-  if (!successor) return;
-  out_.log.push_back(
-      "transferring the leadership to replica " +
-      std::to_string(node().roster().holder(*successor).value) + ", because the state machine is " +
-      std::to_string(commit_index().value - server_.executed().value) + " entries behind");
-}
-
-void ReplicaCore::Impl::run_server(RaftServer::Outputs& outputs) {
-  if (!leads()) lagging_followers_.clear();
-  const bool slow_down = lagging_followers_.poll(now_, server_.executed());
-  server_.onlooker().begin_turn(slow_down && !graceful_stop_.begun());
-  server_.proceed(outputs);
-  server_.onlooker().end_turn(node().log, server_.executed(), commit_index());
-  if (pacer().paused() && pacer().behind())
-    lagging_followers_.slowed_down(now_, server_.executed());
-}
-
-void ReplicaCore::Impl::send(std::vector<Message> messages) {
-  const bool far_behind = pacer().far_behind();
-  if ((far_behind || reported_backlog_) && !messages.empty() && knows_leader() && !leads()) {
-    out_.frames.emplace_back(leader(), encode(BacklogNotice{server_.executed(), far_behind}));
-    reported_backlog_ = far_behind;
-  }
-  const bool ticked = std::exchange(last_turn_, now_) != now_;
-  const bool release = ticked || graceful_stop_.begun();
-  for (Message& message : commit_notices_.filter(std::move(messages), node(), release)) {
-    if (!admission_.may_send(message)) continue;
-    const ReplicaId receiver = message.to_member.value;
-    const std::string datagram = wire::encode({.cluster = settings_.log.owner.cluster,
-                                               .sender = self(),
-                                               .receiver = receiver,
-                                               .message = std::move(message)});
-    out_.frames.emplace_back(receiver, encode(RaftFrame{datagram}));
-  }
-}
-
-ServerSet ReplicaCore::Impl::connected_slots() const {
-  ServerSet slots;
-  for (const ReplicaId id : reachable_) {
-    if (const auto peer = find_peer(id)) slots.add(*peer);
-  }
-  return slots;
-}
-
-// As the leader, a replica that is far behind could answer nothing until it had caught up.
-ServerSet ReplicaCore::Impl::voters_to_avoid() const {
-  const ServerSet avoided = lagging_followers_.slots(now_) & configuration().voters;
-  if (avoided.empty()) return avoided;
-  const ServerSet others = (connected_slots() & configuration().voters).without(slot());
-  return avoided.contains_all(others) ? ServerSet{} : avoided;
-}
-
-void ReplicaCore::Impl::report_leader() {
-  if (std::exchange(reported_leader_, leader()) == leader()) return;
-  out_.log.push_back(leader() == 0 ? "lost the leader"
-                                   : "replica " + std::to_string(leader()) +
-                                         " is the leader in term " + to_string(term()));
-}
-
-void ReplicaCore::Impl::stop(std::string reason) {
-  out_.log.push_back("stopped: " + reason);
-  stopped_ = std::move(reason);
-}
+  void take_turn();
+  void send_messages();
+  bool receive(ReplicaId sender, std::string_view datagram);
+  void describe_progress(ReplicaStatus& status);
+  void note_read() { reads_until = replica.now + std::uint64_t{10} * election_timeout(); }
+  std::uint32_t election_timeout() const { return replica.timing().election_timeout_min; }
+};
 
 std::expected<ReplicaCore, std::string> ReplicaCore::start(const Settings& settings,
-                                                           StateMachine& machine,
                                                            const storage::DiskReader& disk) {
   const ReplicaId id = settings.log.owner.member;
   const Setup setup{.me = slot_of(id),
@@ -169,126 +55,238 @@ std::expected<ReplicaCore, std::string> ReplicaCore::start(const Settings& setti
                     .roster = settings.initial.roster,
                     .timing = settings.timing,
                     .seed = settings.log.salt,
-                    .entries_per_snapshot = settings.entries_per_snapshot,
                     .entries_kept = settings.entries_kept,
                     .parallel_write = true};
-  auto server = Impl::RaftServer::start(setup, disk, settings.log);
+  const auto only_verify = [](std::string_view /*chunk*/) {};
+  auto server = ServerCore<Raft>::start(Raft(setup), setup, disk, settings.log, only_verify);
   if (!server) return std::unexpected(to_string(server.error()));
-  server->machine().attach(machine);
-  if (const auto& failure = server->machine().failure()) return std::unexpected(*failure);
-  return ReplicaCore(std::make_unique<Impl>(settings, *std::move(server)));
+  return ReplicaCore(std::make_unique<Parts>(settings, *std::move(server)));
 }
 
-ReplicaCore::ReplicaCore(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+std::optional<Snapshot> ReplicaCore::initial_snapshot() const {
+  const Snapshot& latest = parts_->replica.server.latest_snapshot();
+  return latest != Snapshot{} ? std::optional(latest) : std::nullopt;
+}
+
+ReplicaCore::ReplicaCore(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
 ReplicaCore::ReplicaCore(ReplicaCore&&) noexcept = default;
 ReplicaCore::~ReplicaCore() = default;
 
-RequestId ReplicaCore::submit(Request request) {
-  return impl_->accept(std::move(request), std::nullopt);
+// ---- A turn
+
+ReplicaCore::Outputs& ReplicaCore::outputs() { return parts_->replica.out; }
+
+void ReplicaCore::proceed() {
+  LocalReplica& replica = parts_->replica;
+  if (!replica.stopped()) parts_->take_turn();
+  if (const auto& reason = replica.stopped()) parts_->pending.fail_all(*reason);
+  coordination::Admission& admission = parts_->peers.admission();
+  // A server with the wrong directory has nothing more to tell its peers.
+  if (admission.refusal()) replica.out.peers.emplace();
+  if (admission.take_changed()) replica.out.announce = true;
+}
+
+void ReplicaCore::Parts::take_turn() {
+  leadership.poll();
+  dispatcher.start_attempts();
+  changes.poll();
+  snapshots.poll();
+  fetcher.poll();
+
+  CoreOutputs& due = replica.server_out;
+  due.disk.swap(replica.out.disk);
+  replica.server.proceed(due);
+  due.disk.swap(replica.out.disk);
+  if (const auto& error = replica.server.stopped()) return replica.fail(error->text);
+  leadership.report_backlog(!due.messages.empty());
+  send_messages();
+  for (const Answered& answer : due.answers) reads.answered(answer);
+  due.answers.clear();
+  due.restore.clear();  // the state machine reads the file instead
+
+  changes.settle();
+  dispatcher.review_attempts();
+  forwarder.poll();
+  if (const auto file = replica.server.take_corrupt_snapshot()) {
+    replica.log("snapshot " + *file + " is corrupt and will be replaced; check the disk");
+  }
+  peers.update_routes();
+  leadership.end_turn(!pending.empty());
+}
+
+void ReplicaCore::Parts::send_messages() {
+  const bool ticked = std::exchange(last_turn, replica.now) != replica.now;
+  const bool release = ticked || leadership.stopping();
+  std::vector<Message>& messages = replica.server_out.messages;
+  for (Message& message :
+       commit_notices.filter(std::exchange(messages, {}), replica.node(), release)) {
+    if (!peers.admission().may_send(message)) continue;
+    const ReplicaId receiver = message.to_member.value;
+    const std::string datagram = wire::encode({.cluster = replica.settings.log.owner.cluster,
+                                               .sender = replica.id(),
+                                               .receiver = receiver,
+                                               .message = std::move(message)});
+    replica.send(receiver, RaftFrame{datagram});
+  }
+}
+
+// ---- Requests and time
+
+void ReplicaCore::submit(Call& call) {
+  if (call.request && call.request->kind == Request::Kind::read) parts_->note_read();
+  parts_->dispatcher.accept(call, std::nullopt);
 }
 
 void ReplicaCore::tick() {
-  if (impl_->stopped_) return;
-  if (!impl_->is_idle()) impl_->server_.handle(Tick{});
-  if (impl_->admission_.should_report_founders()) {
-    impl_->out_.log.push_back(describe_missing_founders(impl_->admission_.missing_founders()));
-  }
-  const Timing& timing = impl_->timing();
-  impl_->pending_.tick(++impl_->now_, impl_->leader(), timing.election_timeout_min,
-                       impl_->pacer().behind());
-  impl_->probe_.tick();
-  if (impl_->now_ % timing.heartbeat_interval == 0) impl_->review_due_ = true;
+  if (stopped()) return;
+  LocalReplica& replica = parts_->replica;
+  if (!parts_->peers.is_idle()) replica.server.handle(Tick{});
+  parts_->peers.tick();
+  parts_->pending.tick(++replica.now, parts_->backlog.behind());
+  parts_->reads.tick();
+  parts_->leadership.probe().tick();
 }
 
 // Deadlines follow the real time. The node gets only enough ticks for the next heartbeat, because
 // it has not yet seen the messages that arrived meanwhile, and must not take its peers for dead.
 void ReplicaCore::missed_ticks(std::uint64_t count) {
-  if (impl_->stopped_) return;
-  impl_->now_ += count;
-  impl_->review_due_ = true;
-  if (impl_->is_idle()) return;
-  const auto made_up = std::min<std::uint64_t>(count, impl_->timing().heartbeat_interval);
-  for (std::uint64_t i = 0; i < made_up; ++i) impl_->server_.handle(Tick{});
+  if (stopped()) return;
+  LocalReplica& replica = parts_->replica;
+  replica.now += count;
+  if (parts_->peers.is_idle()) return;
+  const auto made_up = std::min<std::uint64_t>(count, replica.timing().heartbeat_interval);
+  for (std::uint64_t i = 0; i < made_up; ++i) replica.server.handle(Tick{});
 }
+
+void ReplicaCore::completed(const storage::DiskCompletion& completion) {
+  if (!stopped()) parts_->replica.server.completed(completion);
+}
+
+void ReplicaCore::shut_down(std::string reason) {
+  if (!stopped()) parts_->leadership.shut_down(std::move(reason));
+}
+
+void ReplicaCore::fail(std::string reason) { parts_->replica.fail(std::move(reason)); }
+
+// ---- Peers
 
 bool ReplicaCore::receive(ReplicaId sender, std::string_view frame) {
   auto decoded = decode_replica_frame(frame);
-  if (!decoded || impl_->stopped_) return decoded.has_value();
-  impl_->note_contact(sender);
+  if (!decoded || stopped()) return decoded.has_value();
+  Parts& parts = *parts_;
+  parts.peers.note_contact(sender);
   if (const auto* const raft = std::get_if<RaftFrame>(&*decoded)) {
-    return impl_->receive_raft(sender, raft->datagram);
+    return parts.receive(sender, raft->datagram);
   }
   if (auto* const forwarded = std::get_if<ForwardFrame>(&*decoded)) {
-    impl_->receive_forwarded(sender, std::move(*forwarded));
+    const auto origin = parts.forwarder.accept(sender, *forwarded);
+    Call call{std::move(forwarded->request), nullptr};
+    if (origin) parts.dispatcher.accept(call, origin);
+  } else if (const auto* const response = std::get_if<ResponseFrame>(&*decoded)) {
+    parts.forwarder.receive(sender, *response);
   } else if (const auto* const notice = std::get_if<BacklogNotice>(&*decoded)) {
-    impl_->lagging_followers_.receive(sender, *notice, impl_->now_);
-  } else if (auto* const report = std::get_if<MembersFrame>(&*decoded)) {
-    impl_->reported_members_.receive(slot_of(sender), std::move(report->members));
+    parts.leadership.receive(sender, *notice);
+  } else if (const auto* const request = std::get_if<SnapshotRequest>(&*decoded)) {
+    parts.fetcher.serve(sender, *request);
   } else {
-    impl_->receive_response(sender, std::get<ResponseFrame>(*decoded));
+    parts.peers.receive(sender, std::get<MembersFrame>(*std::move(decoded)));
   }
   return true;
 }
 
-void ReplicaCore::completed(const storage::DiskCompletion& completion) {
-  if (!impl_->stopped_) impl_->server_.completed(completion);
+bool ReplicaCore::Parts::receive(ReplicaId sender, std::string_view datagram) {
+  auto decoded = wire::decode(datagram, replica.settings.log.owner);
+  if (!decoded || decoded->sender != sender || decoded->message.from != slot_of(sender)) {
+    return false;
+  }
+  Message& message = decoded->message;
+  message.from_member = {sender};
+  message.to_member = {replica.id()};
+  if (message.is<AppendEntries>() && backlog.full()) {
+    message.body = coordination::heartbeat_at(replica.node().log, replica.commit_index());
+  }
+  if (!peers.may_receive(message)) return true;
+  const auto* const chunk = std::get_if<InstallSnapshot>(&message.body);
+  if (chunk != nullptr && fetcher.receive(*chunk)) return true;
+
+  const bool is_reply = message.is<AppendEntriesReply>() || message.is<InstallSnapshotReply>();
+  if (is_reply && message.term == replica.term()) {
+    leadership.probe().receive(sender);
+    changes.note_reply(sender);
+  }
+  if (message.is<VerifyLeader>() || message.is<ReadIndex>()) note_read();
+  replica.step(sender, message);
+  return true;
 }
 
-std::expected<void, std::string> ReplicaCore::admit(const Peer& peer) { return impl_->admit(peer); }
+void ReplicaCore::receiving(ReplicaId /*sender*/) {}
+
+std::expected<void, std::string> ReplicaCore::admit(const Peer& peer) {
+  return parts_->peers.admit(peer);
+}
 
 coordination::Announcement ReplicaCore::announcement_for(ReplicaId peer) const {
-  return impl_->admission_.announcement_for(member_of(peer));
+  return parts_->peers.admission().announcement_for(member_of(peer));
 }
 
 void ReplicaCore::connected(ReplicaId peer, std::uint32_t version) {
-  impl_->reachable_.insert(peer);
-  if (version >= members_frame_version) impl_->accepts_members_.insert(peer);
+  parts_->replica.connected(peer, version);
 }
 
 void ReplicaCore::disconnected(ReplicaId peer, std::string_view reason) {
-  impl_->reachable_.erase(peer);
-  impl_->accepts_members_.erase(peer);
-  if (peer == impl_->leader_) impl_->leader_in_doubt_ = true;
-  if (const auto kind = parse_rejection(reason)) impl_->admission_.rejected_by(peer, *kind);
-  impl_->stop_if_refused();
+  parts_->peers.disconnected(peer, reason);
 }
 
-void ReplicaCore::shut_down(std::string reason) {
-  if (impl_->stopped_) return;
-  impl_->stop_reason_ = std::move(reason);
-  impl_->graceful_stop_.begin();
+// ---- The application's side
+
+bool ReplicaCore::has_work() const { return parts_->machine.next().has_value(); }
+bool ReplicaCore::take_work(MachineWork& work) { return parts_->machine.take(work); }
+
+bool ReplicaCore::take_callbacks(MachineWork& work) {
+  return parts_->machine.next() == MachineWork::Kind::callbacks && take_work(work);
 }
 
-bool ReplicaCore::stopped() const { return impl_->stopped_.has_value(); }
+void ReplicaCore::finish_work(MachineWork& work) { parts_->machine.finish(work); }
+void ReplicaCore::set_machine_blocked(bool blocked) { parts_->machine.set_blocked(blocked); }
 
-ReplicaCore::Outputs ReplicaCore::proceed() {
-  if (!impl_->stopped_) impl_->advance();
-  if (impl_->stopped_) impl_->pending_.fail_all(*impl_->stopped_);
-  // A server with the wrong directory has nothing more to tell its peers.
-  if (impl_->admission_.refusal()) impl_->out_.peers.emplace();
-  impl_->out_.announce = impl_->admission_.take_changed();
-  return std::exchange(impl_->out_, {});
+std::optional<std::uint64_t> ReplicaCore::snapshot_bytes_wanted() const {
+  return parts_->snapshots.bytes_wanted();
 }
 
-bool ReplicaCore::busy() const {
-  if (impl_->stopped_) return false;
-  const bool can_apply = impl_->pacer().behind() && !impl_->pacer().paused();
-  return impl_->server_.begins_snapshot() || can_apply || !impl_->queries_.empty() ||
-         (impl_->pending_.has_held() && impl_->room_for_commands() > 0 &&
-          impl_->has_room_for_bytes());
+void ReplicaCore::write_snapshot(std::string_view chunk) { parts_->snapshots.write(chunk); }
+
+void ReplicaCore::end_snapshot(std::optional<std::string> failure) {
+  parts_->snapshots.end(std::move(failure));
 }
 
-Usage ReplicaCore::pending() const { return impl_->pending_.usage(); }
+// ---- Status
+
+bool ReplicaCore::stopped() const { return parts_->replica.stopped().has_value(); }
+Usage ReplicaCore::pending() const { return parts_->pending.usage(); }
+bool ReplicaCore::expects_reads() const { return parts_->replica.now < parts_->reads_until; }
 
 ReplicaStatus ReplicaCore::status() const {
-  const Raft& node = impl_->node();
-  const ReplicaId leader = impl_->leader();
-  return {.leader = leader != 0 && !impl_->stopped_ ? std::optional(leader) : std::nullopt,
-          .term = node.current_term.value,
-          .applied_index = impl_->server_.executed().value,
-          .members = to_members(node.configuration().roster, node.configuration().voters),
-          .stopped = impl_->stopped_,
-          .waiting_for = impl_->admission_.missing_founders()};
+  const Configuration& members = parts_->replica.configuration();
+  ReplicaStatus status{.members = to_members(members.roster, members.voters)};
+  parts_->describe_progress(status);
+  return status;
+}
+
+void ReplicaCore::update_status(ReplicaStatus& copy) {
+  parts_->describe_progress(copy);
+  const Configuration& members = parts_->replica.configuration();
+  if (members == parts_->members_in_status) return;
+  copy.members = to_members(members.roster, members.voters);
+  parts_->members_in_status = members;
+}
+
+void ReplicaCore::Parts::describe_progress(ReplicaStatus& status) {
+  const ReplicaId leader = replica.leader();
+  status.leader = leader != 0 && !replica.stopped() ? std::optional(leader) : std::nullopt;
+  status.term = replica.term().value;
+  status.applied_index = replica.applied_index().value;
+  status.stopped = replica.stopped();
+  status.waiting_for = peers.admission().missing_founders();
 }
 
 }  // namespace raft::net

@@ -1,8 +1,9 @@
 #pragma once
 /// @file
-/// Everything that a Replica decides. It has no threads or sockets, and is given its clock, so a
-/// test can run a whole cluster deterministically. The rules for retries, membership changes and
-/// leadership transfer are those of code/raft/coordination/, which raftd uses too.
+/// Everything that a Replica decides. It has no threads, sockets or files, is given its clock, and
+/// never calls the application. So a test can run a whole cluster deterministically.
+///
+/// This class only passes each input to the part that handles it, and runs the parts in order.
 
 #include <cstddef>
 #include <cstdint>
@@ -20,7 +21,8 @@
 #include "raft/net/replica_types.h"
 #include "raft/net/state_machine.h"
 #include "raft/node/setup.h"
-#include "raft/replica/apply_pacer.h"
+#include "raft/replica/machine_work.h"
+#include "raft/replica/pacing.h"
 #include "raft/replica/replica_message.h"
 #include "raft/storage/disk.h"
 #include "raft/storage/write_ahead_log.h"
@@ -33,6 +35,15 @@ struct Usage {
   std::size_t bytes = 0;
 
   friend Usage operator+(Usage a, Usage b) { return {a.count + b.count, a.bytes + b.bytes}; }
+};
+
+/// A request from this replica's own application.
+struct Call {
+  /// A request that exceeds a limit is replaced by its error, which frees its bytes at once.
+  std::expected<Request, Error> request;
+  Callback done;
+  /// `done` only wakes a thread, so it need not wait for the state machine.
+  bool blocking = false;
 };
 
 /// The addresses at which to try each peer, in order.
@@ -69,30 +80,41 @@ class ReplicaCore {
     std::optional<std::vector<std::string>> certificate_names = {};
   };
 
+  using Frames = std::vector<std::pair<ReplicaId, std::string>>;
+
+  /// The owner removes what it has handled.
   struct Outputs {
     storage::DiskOperations disk = {};
     std::optional<Routes> peers = {};  ///< whom to connect to, if that changed; do this first
     bool announce = false;             ///< each peer needs announcement_for() before the frames
     /// The network may lose, reorder or duplicate frames.
-    std::vector<std::pair<ReplicaId, std::string>> frames = {};
-    std::vector<std::pair<RequestId, Result>> results = {};
+    Frames frames = {};
+    /// Frames that are never sent again, so a full queue must not drop them.
+    Frames responses = {};
+    std::vector<Completion> results = {};  ///< of blocking calls
+    SnapshotView view = {};                ///< to write; see write_snapshot()
     std::vector<std::string> log = {};
   };
 
-  /// Recovers from the disk, and restores `machine` from the latest snapshot.
+  /// Recovers from the disk. Before any input, restore initial_snapshot(), if there is one.
   static std::expected<ReplicaCore, std::string> start(const Settings& settings,
-                                                       StateMachine& machine,
                                                        const storage::DiskReader& disk);
+  std::optional<Snapshot> initial_snapshot() const;
   ReplicaCore(ReplicaCore&&) noexcept;
   ~ReplicaCore();
 
-  /// Each request gets exactly one result, by its deadline at the latest.
-  RequestId submit(Request request);
+  // ---- Inputs
+
+  /// Each call gets exactly one result, by its deadline at the latest. If this throws, the call is
+  /// either unchanged or has lost its callback to the replica.
+  void submit(Call& call);
   void tick();
-  /// The last proceed() took so long that `count` ticks will not be delivered.
+  /// The owner was busy for so long that `count` ticks will not be delivered.
   void missed_ticks(std::uint64_t count);
   /// The sender must have been admitted. Returns false if the frame is malformed.
   bool receive(ReplicaId sender, std::string_view frame);
+  /// Part of a frame has arrived.
+  void receiving(ReplicaId sender);
   void completed(const storage::DiskCompletion& completion);
   /// Returns the reason to send to a peer that is rejected. An accepted one may be a member that
   /// was added by an entry which this replica is still missing.
@@ -105,20 +127,50 @@ class ReplicaCore {
   void disconnected(ReplicaId peer, std::string_view reason = {});
   /// Fails all pending and later requests, after a leader has transferred its leadership.
   void shut_down(std::string reason);
-  bool stopped() const;
+  /// The same at once. This is also safe after another method has thrown.
+  void fail(std::string reason);
 
-  Outputs proceed();
-  /// Whether proceed() has more to do without further input.
-  bool busy() const;
+  /// Does what can be done now, and appends the rest to outputs().
+  void proceed();
+  /// Stays at its address when the core moves.
+  Outputs& outputs();
+
+  // ---- The application's side. Call proceed() after each of these, except for taking work.
+
+  /// Whether take_work() would return true.
+  bool has_work() const;
+  /// Fills in the next batch for a MachineRunner, unless there is none or one is still running.
+  bool take_work(MachineWork& work);
+  /// The same, but only for a batch of callbacks.
+  bool take_callbacks(MachineWork& work);
+  void finish_work(MachineWork& work);
+  /// Whether the state machine's thread is busy with something else. Meanwhile, the only batches
+  /// are callbacks.
+  void set_machine_blocked(bool blocked);
+
+  /// While Outputs::view is being written: the size of the chunk that the disk would take now.
+  /// It is 0 if the writer must wait, and nothing if the snapshot has been abandoned.
+  std::optional<std::uint64_t> snapshot_bytes_wanted() const;
+  void write_snapshot(std::string_view chunk);
+  /// The view has returned. Call this also for a snapshot that has been abandoned.
+  void end_snapshot(std::optional<std::string> failure);
+
+  // ---- Status
+
+  bool stopped() const;
   ReplicaStatus status() const;
-  /// The requests that have no result yet.
+  /// A faster way to assign status(), if each call gets the same object.
+  void update_status(ReplicaStatus& copy);
+  /// The requests whose callers have not been told the result yet.
   Usage pending() const;
+  /// Whether this replica has recently taken part in a read, its own or another's.
+  bool expects_reads() const;
 
  private:
-  class Impl;
-  explicit ReplicaCore(std::unique_ptr<Impl> impl);
+  struct Parts;
+  explicit ReplicaCore(std::unique_ptr<Parts> parts);
 
-  std::unique_ptr<Impl> impl_;
+  std::unique_ptr<Parts> parts_;
 };
 
 }  // namespace raft::net

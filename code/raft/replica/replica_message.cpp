@@ -11,6 +11,7 @@ constexpr std::uint8_t raft_tag = 0;
 constexpr std::uint8_t forward_tag = 1;
 constexpr std::uint8_t response_tag = 2;
 constexpr std::uint8_t members_tag = 3;
+constexpr std::uint8_t snapshot_request_tag = 4;
 
 std::optional<BacklogNotice> decode_notice(const ResponseFrame& frame) {
   using enum ResponseFrame::Outcome;
@@ -41,14 +42,14 @@ std::string encode(const RaftFrame& frame) {
   return bytes;
 }
 
-std::string encode(const ForwardFrame& frame) {
+std::string encode_forward(RequestId id, const Request& request) {
   std::string bytes;
   storage::Encoder out(bytes);
   out.u8(forward_tag);
-  out.u64(frame.id);
-  out.u8(static_cast<std::uint8_t>(frame.request.kind));
-  out.u64(frame.request.member);
-  out.bytes(frame.request.bytes);
+  out.u64(id);
+  out.u8(static_cast<std::uint8_t>(request.kind));
+  out.u64(request.member);
+  out.bytes(request.bytes);
   return bytes;
 }
 
@@ -75,6 +76,15 @@ std::string encode(const MembersFrame& frame) {
   return static_cast<char>(members_tag) + raft::encode(roster);
 }
 
+std::string encode(const SnapshotRequest& request) {
+  std::string bytes;
+  storage::Encoder out(bytes);
+  out.u8(snapshot_request_tag);
+  out.u64(request.index.value);
+  out.u64(request.offset);
+  return bytes;
+}
+
 std::optional<ReplicaFrame> decode_replica_frame(std::string_view bytes) {
   storage::Decoder in(bytes);
   const std::uint8_t tag = in.u8();
@@ -90,6 +100,10 @@ std::optional<ReplicaFrame> decode_replica_frame(std::string_view bytes) {
     return decode_notice(frame);
   }
   if (tag == members_tag) return decode_members(in.rest());
+  if (tag == snapshot_request_tag) {
+    const SnapshotRequest request{{in.u64()}, in.u64()};
+    if (!in.failed() && in.rest().empty()) return request;
+  }
   return std::nullopt;
 }
 

@@ -6,11 +6,12 @@
 ///            | 1:u8 request:u64 kind:u8 member:u64 bytes:byte*  (a forwarded request)
 ///            | 2:u8 request:u64 outcome:u8 bytes:byte*          (the leader's response)
 ///            | 3:u8 roster                                      (core/roster.h; from version 3)
+///            | 4:u8 index:u64 offset:u64                        (a SnapshotRequest; likewise)
 ///
 /// `request` is an AttemptTag, which the leader copies into its response.
 ///
-/// A response to request 0 is a follower's BacklogNotice. Its outcome is `retry` while the follower
-/// is far behind, and its bytes are `applied` as a u64.
+/// A response to request 0 is a BacklogNotice. Its outcome is `retry` while the sender is
+/// far behind, and its bytes are `applied` as a u64.
 
 #include <cstdint>
 #include <optional>
@@ -27,6 +28,8 @@ using RequestId = std::uint64_t;
 
 /// From this version of the handshake on, a replica accepts a MembersFrame.
 inline constexpr std::uint32_t members_frame_version = 3;
+/// The same for a SnapshotRequest.
+inline constexpr std::uint32_t snapshot_request_version = 3;
 
 struct Request {
   enum class Kind : std::uint8_t { propose, add_member, remove_member, read };
@@ -36,8 +39,12 @@ struct Request {
   std::string bytes = {};  ///< the command, the address or the query
 };
 
+inline bool is_change(const Request& request) {
+  return request.kind == Request::Kind::add_member || request.kind == Request::Kind::remove_member;
+}
+
 /// Identifies one attempt at a request, and binds it to the leader's term. It consists of a set
-/// bit, the lowest 15 bits of the term, and 48 bits that count the sender's attempts.
+/// bit, the lowest 15 bits of the term, and 48 bits of the attempt's RequestId.
 struct AttemptTag {
   static constexpr unsigned sequence_bits = 48;
 
@@ -69,7 +76,7 @@ struct ResponseFrame {
   std::string_view bytes = {};  ///< the result or the reason
 };
 
-/// A follower sends these while its state machine is far behind, and one more when that ends.
+/// A replica sends these while its state machine is far behind, and one more when that ends.
 struct BacklogNotice {
   LogIndex applied = {};
   bool far_behind = true;
@@ -80,14 +87,24 @@ struct MembersFrame {
   Members members = {};
 };
 
-using ReplicaFrame =
-    std::variant<RaftFrame, ForwardFrame, ResponseFrame, BacklogNotice, MembersFrame>;
+/// Asks the leader for a chunk of its snapshot (replica/snapshot_fetcher.h). With an offset,
+/// `index` is the snapshot's last entry. Without one, or if that snapshot is gone, the leader sends
+/// the first chunk of its latest, provided that this ends after `index`.
+struct SnapshotRequest {
+  LogIndex index = {};
+  std::uint64_t offset = 0;
+};
+
+using ReplicaFrame = std::variant<RaftFrame, ForwardFrame, ResponseFrame, BacklogNotice,
+                                  MembersFrame, SnapshotRequest>;
 
 std::string encode(const RaftFrame& frame);
-std::string encode(const ForwardFrame& frame);
+/// Encodes a ForwardFrame, without first copying the request into one.
+std::string encode_forward(RequestId id, const Request& request);
 std::string encode(const ResponseFrame& frame);
 std::string encode(const BacklogNotice& notice);
 std::string encode(const MembersFrame& frame);
+std::string encode(const SnapshotRequest& request);
 /// Accepts any bytes, and returns nothing if they are malformed. The result refers to `bytes`.
 std::optional<ReplicaFrame> decode_replica_frame(std::string_view bytes);
 

@@ -1,6 +1,5 @@
 #include "raft/transport/event_loop.h"
 
-#include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 #include <mutex>
@@ -10,6 +9,7 @@
 #include <vector>
 
 #include "raft/core/ensure.h"
+#include "raft/transport/unlocked.h"
 
 namespace raft::net {
 
@@ -27,6 +27,7 @@ struct EventLoop::Impl {
   }
 
   std::optional<boost::asio::io_context> context{std::in_place, 1};
+  std::mutex callback_mutex;
   std::mutex mutex;  // guards posted and stopping
   std::vector<Task> posted;
   bool stopping = false;
@@ -38,7 +39,6 @@ struct EventLoop::Impl {
 // a silent leader. Missed ticks are not made up. Lease reads would need to know about them
 // (Server::missed_ticks).
 void EventLoop::Impl::run(const Hooks& hooks) {
-  const auto keep_running = boost::asio::make_work_guard(*context);
   Clock::time_point next_tick = Clock::now() + hooks.tick_interval;
   for (bool busy = true, last_turn = false; !last_turn;) {
     if (!busy) context->run_one_until(next_tick);
@@ -50,11 +50,6 @@ void EventLoop::Impl::run(const Hooks& hooks) {
       if (next_tick <= now) next_tick = now + hooks.tick_interval;
     }
     busy = hooks.on_turn && hooks.on_turn();
-    if (!hooks.on_missed_ticks) continue;
-    if (const auto missed = (Clock::now() - next_tick) / hooks.tick_interval; missed > 0) {
-      next_tick += missed * hooks.tick_interval;
-      hooks.on_missed_ticks(static_cast<std::uint64_t>(missed));
-    }
   }
 }
 
@@ -66,6 +61,7 @@ void EventLoop::Impl::handle_ready_sockets() {
 // Returns whether these were the last tasks.
 bool EventLoop::Impl::run_posted_tasks() {
   std::unique_lock lock(mutex);
+  running.clear();  // a task may have thrown
   running.swap(posted);
   const bool last = stopping;
   lock.unlock();
@@ -74,7 +70,10 @@ bool EventLoop::Impl::run_posted_tasks() {
   return last;
 }
 
-EventLoop::EventLoop() : impl_(std::make_unique<Impl>()) {}
+// Asio would stop whenever no operation is pending.
+EventLoop::EventLoop() : impl_(std::make_unique<Impl>()) {
+  impl_->context->get_executor().on_work_started();
+}
 
 // The context owns the callbacks of canceled timers and closed sockets. Their destructors may call
 // post(), and libc++ clears impl_ before it destroys the object.
@@ -87,6 +86,20 @@ void EventLoop::start(Hooks hooks) {
   ensure(!impl_->thread.joinable(), "an event loop that is started once");
   impl_->thread = std::thread([this, own = std::move(hooks)] { impl_->run(own); });
 }
+
+void EventLoop::poll(std::unique_lock<std::mutex>& lock,
+                     std::optional<std::chrono::steady_clock::time_point> deadline) {
+  {
+    const Unlocked unlocked(lock);
+    if (deadline) impl_->context->run_one_until(*deadline);
+    impl_->handle_ready_sockets();
+  }
+  impl_->run_posted_tasks();
+}
+
+void EventLoop::wake() { impl_->wake(); }
+
+std::mutex& EventLoop::mutex() { return impl_->callback_mutex; }
 
 void EventLoop::post(Task task) {
   std::unique_lock lock(impl_->mutex);

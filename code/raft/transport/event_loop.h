@@ -3,9 +3,10 @@
 /// The thread that owns a replica: it reads sockets, runs posted tasks and delivers ticks.
 
 #include <chrono>
-#include <cstdint>
 #include <functional>
 #include <memory>
+#include <mutex>
+#include <optional>
 
 #include "raft/core/move_only_function.h"
 
@@ -29,8 +30,6 @@ class EventLoop {
     std::function<void()> on_tick = {};
     /// Returns true if work remains, so that the next turn starts without waiting.
     std::function<bool()> on_turn = {};
-    /// Receives the number of ticks that a long `on_turn` has skipped, before any further input.
-    std::function<void(std::uint64_t)> on_missed_ticks = {};
   };
 
   EventLoop();
@@ -45,6 +44,17 @@ class EventLoop {
   /// Runs the posted tasks in a last turn and joins the thread. If the loop never started, the
   /// tasks are dropped. May be repeated, but not concurrently or from the loop's own thread.
   void stop();
+
+  /// For an owner that runs the loop on its own threads, one at a time, instead of calling start().
+  /// Handles ready sockets, timers and posted tasks. With a deadline, it first waits until there is
+  /// one, or for wake(). `lock` must hold mutex(), and is released for the wait.
+  void poll(std::unique_lock<std::mutex>& lock,
+            std::optional<std::chrono::steady_clock::time_point> deadline);
+  /// Thread-safe.
+  void wake();
+  /// Held while a socket's or a timer's callback runs. So while one thread waits in poll(), another
+  /// that holds it may use the sockets and timers.
+  std::mutex& mutex();
 
   /// For sockets and timers that run on this loop (transport/socket.h).
   raft_boost::asio::io_context& context();

@@ -9,6 +9,8 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
+#include <concepts>
+#include <mutex>
 #include <tuple>
 #include <utility>
 
@@ -26,6 +28,20 @@ tcp::endpoint to_endpoint(const Address& address) {
 
 void close_on_exec(int descriptor) { ::fcntl(descriptor, F_SETFD, FD_CLOEXEC); }
 
+// Every handler that Asio calls is wrapped in this. See EventLoop::mutex().
+template <class Handler>
+struct Locked {
+  EventLoop& loop;
+  Handler handler;
+
+  template <class... Results>
+    requires std::invocable<Handler&, Results...>
+  void operator()(Results... results) {
+    const std::lock_guard lock(loop.mutex());
+    handler(results...);
+  }
+};
+
 // A forked child shares the socket, so closing our descriptor alone would leave it open. But a
 // child that runs destructors must leave it to its parent.
 template <class AsioSocket>
@@ -38,23 +54,24 @@ void shut_down_and_close(AsioSocket& socket, pid_t owner) {
 }  // namespace
 
 struct Timer::Impl {
-  explicit Impl(asio::io_context& loop) : context(loop) {}
+  explicit Impl(EventLoop& owner) : loop(owner) {}
 
-  asio::io_context& context;
+  EventLoop& loop;
   std::optional<asio::steady_timer> timer;
   std::uint64_t generation = 0;  // Asio cannot cancel a handler that is already queued
 };
 
-Timer::Timer(EventLoop& loop) : impl_(std::make_shared<Impl>(loop.context())) {}
+Timer::Timer(EventLoop& loop) : impl_(std::make_shared<Impl>(loop)) {}
 
 Timer::~Timer() { cancel(); }
 
 void Timer::start(std::chrono::steady_clock::duration delay, std::function<void()> expired) {
-  impl_->timer.emplace(impl_->context, delay)
-      .async_wait(
-          [impl = impl_, generation = ++impl_->generation, call = std::move(expired)](error_code) {
-            if (generation == impl->generation) call();
-          });
+  auto done = [impl = impl_, generation = ++impl_->generation,
+               call = std::move(expired)](error_code) {
+    if (generation == impl->generation) call();
+  };
+  impl_->timer.emplace(impl_->loop.context(), delay)
+      .async_wait(Locked{impl_->loop, std::move(done)});
 }
 
 void Timer::cancel() {
@@ -66,7 +83,7 @@ void Timer::cancel() {
 struct Socket::Impl : std::enable_shared_from_this<Impl> {
   using Buffer = std::array<char, std::size_t{64} << 10>;
 
-  explicit Impl(asio::io_context& context) : socket(context) {}
+  explicit Impl(EventLoop& owner) : loop(owner), socket(owner.context()) {}
 
   void configure() {
     close_on_exec(socket.native_handle());
@@ -89,9 +106,10 @@ struct Socket::Impl : std::enable_shared_from_this<Impl> {
       self->on_data({self->buffer->data(), size});
       if (!self->closed) self->read_more();
     };
-    socket.async_read_some(asio::buffer(*buffer), done);
+    socket.async_read_some(asio::buffer(*buffer), Locked{loop, done});
   }
 
+  EventLoop& loop;
   tcp::socket socket;
   pid_t process = ::getpid();
   bool closed = false;
@@ -100,7 +118,7 @@ struct Socket::Impl : std::enable_shared_from_this<Impl> {
   std::function<void(std::string)> on_end;
 };
 
-Socket::Socket(EventLoop& loop) : impl_(std::make_shared<Impl>(loop.context())) {}
+Socket::Socket(EventLoop& loop) : impl_(std::make_shared<Impl>(loop)) {}
 
 Socket::~Socket() {
   impl_->closed = true;
@@ -108,15 +126,14 @@ Socket::~Socket() {
 }
 
 void Socket::connect(const Address& address, std::function<void(std::optional<std::string>)> done) {
-  impl_->socket.async_connect(to_endpoint(address),
-                              [impl = impl_, call = std::move(done)](error_code error) {
-                                if (impl->closed) return;
-                                if (error) return call(error.message());
-                                if (impl->is_connected_to_itself())
-                                  return call("Connection refused");
-                                impl->configure();
-                                call(std::nullopt);
-                              });
+  auto connected = [impl = impl_, call = std::move(done)](error_code error) {
+    if (impl->closed) return;
+    if (error) return call(error.message());
+    if (impl->is_connected_to_itself()) return call("Connection refused");
+    impl->configure();
+    call(std::nullopt);
+  };
+  impl_->socket.async_connect(to_endpoint(address), Locked{impl_->loop, std::move(connected)});
 }
 
 void Socket::read(std::function<void(std::string_view)> on_data,
@@ -135,10 +152,10 @@ std::size_t Socket::write(std::string_view bytes) {
 }
 
 void Socket::when_writable(std::function<void()> ready) {
-  impl_->socket.async_wait(tcp::socket::wait_write,
-                           [impl = impl_, call = std::move(ready)](error_code) {
-                             if (!impl->closed) call();
-                           });
+  auto done = [impl = impl_, call = std::move(ready)](error_code) {
+    if (!impl->closed) call();
+  };
+  impl_->socket.async_wait(tcp::socket::wait_write, Locked{impl_->loop, std::move(done)});
 }
 
 Address Socket::remote_address() const {
@@ -165,9 +182,10 @@ struct Listener::Port : std::enable_shared_from_this<Port> {
 
   void accept() {
     next = std::make_unique<Socket>(owner.loop_);
-    acceptor.async_accept(next->impl_->socket, [self = shared_from_this()](error_code error) {
+    const auto done = [self = shared_from_this()](error_code error) {
       if (self->acceptor.is_open()) self->accepted(error);
-    });
+    };
+    acceptor.async_accept(next->impl_->socket, Locked{owner.loop_, done});
   }
 
   void accepted(const error_code& error) {

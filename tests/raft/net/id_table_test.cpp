@@ -17,29 +17,25 @@ void check_against_a_map(std::uint64_t seed) {
   Random random(seed);
   std::uint64_t last_id = seed % 2 == 0 ? 0 : random.next() >> 17U;
   IdTable<std::uint64_t> table(last_id);
-  IdTable<std::uint64_t> copy(0);
   Map expected;
   for (std::uint64_t step = 0; step < 2000; ++step) {
     const std::uint64_t percent_added = step / 250 % 2 == 0 ? 70 : 25;
     if (expected.empty() || random.next() % 100 < percent_added) {
-      const std::uint64_t id = table.add(step);
+      const std::uint64_t id = table.add();
+      *table.find(id) = step;
       ASSERT_GT(id, last_id);
       last_id = id;
       expected[id] = step;
-      copy.insert(id, step);
     } else {
       const auto erased =
           std::next(expected.begin(), static_cast<int>(random.next() % expected.size()));
       table.erase(erased->first);
-      copy.erase(erased->first);
       expected.erase(erased);
     }
     const std::uint64_t probe = last_id + 20 - random.next() % 600;
     const std::uint64_t* const found = table.find(probe);
     ASSERT_EQ(found != nullptr, expected.contains(probe));
     ASSERT_TRUE(found == nullptr || *found == expected[probe]);
-    ASSERT_EQ(copy.find(probe) != nullptr, found != nullptr);
-    ASSERT_TRUE(found == nullptr || *copy.find(probe) == *found);
     if (random.next() % 20 != 0) continue;
     Map visited;
     const auto is_dropped = [&](std::uint64_t id) { return (id + step) % 50 == 0; };
@@ -47,7 +43,6 @@ void check_against_a_map(std::uint64_t seed) {
       EXPECT_TRUE(visited.emplace(id, value).second);
       if (!is_dropped(id)) return;
       table.erase(id);
-      copy.erase(id);
     });
     ASSERT_EQ(visited, expected);
     std::erase_if(expected, [&](const auto& entry) { return is_dropped(entry.first); });

@@ -16,6 +16,8 @@
 #include <vector>
 
 #include "raft/core/random.h"
+#include "raft/net/view_writer.h"
+#include "raft/replica/machine_runner.h"
 #include "raft/replica/replica_core.h"
 #include "raft/replica/replica_membership.h"
 #include "raft/storage/simulated_disk.h"
@@ -60,10 +62,11 @@ class Cluster {
     std::string certificate;  ///< empty: one for the host of its address
     Journal journal;
     std::optional<ReplicaCore> core;
+    ViewWriter views;
     Routes peers;
     std::map<ReplicaId, std::string> rejected_by;  ///< the reasons of the latest handshakes
     std::vector<std::string> logged;
-    std::map<RequestId, std::size_t> calls;
+    std::set<std::size_t> calls;
   };
 
   explicit Cluster(ReplicaId size = 3) : Cluster(size, size) {}
@@ -97,7 +100,11 @@ class Cluster {
         .listed = process.listed,
         .directory = "the directory",
         .admission = {process.records, static_cast<std::uint32_t>(random.next()), store}};
-    process.core.emplace(ReplicaCore::start(settings, process.journal, process.disk).value());
+    process.core.emplace(ReplicaCore::start(settings, process.disk).value());
+    process.views = {};
+    if (const auto snapshot = process.core->initial_snapshot()) {
+      EXPECT_EQ(runner_of(process).restore(*snapshot), std::nullopt);
+    }
   }
 
   void crash(ReplicaId number) {
@@ -107,7 +114,7 @@ class Cluster {
     process.rejected_by.clear();
     process.disk.crash(random);
     std::erase_if(packets_, [&](const Packet& packet) { return packet.to == number; });
-    for (const auto& [request, call] : std::exchange(process.calls, {})) {
+    for (const std::size_t call : std::exchange(process.calls, {})) {
       calls[call] = std::unexpected(Error{Error::Kind::unknown, "crashed"});
     }
   }
@@ -129,9 +136,15 @@ class Cluster {
 
   std::size_t submit(ReplicaId at, const Request& request) {
     Process& process = processes.at(at);
-    process.calls[process.core->submit(request)] = calls.size();
+    const std::size_t number = calls.size();
     calls.emplace_back();
-    return calls.size() - 1;
+    process.calls.insert(number);
+    Call call{request, [this, &process, number](Result result) {
+                EXPECT_EQ(process.calls.erase(number), 1U);
+                calls[number] = std::move(result);
+              }};
+    process.core->submit(call);
+    return number;
   }
   Result wait(std::size_t call) {
     for (int i = 0; i < 400 && !calls[call]; ++i) run(1);
@@ -169,6 +182,8 @@ class Cluster {
     ReplicaCore::Peer sender;
     std::string frame;  // empty: only the handshake
   };
+
+  static MachineRunner runner_of(Process& process) { return {process.journal, process.disk, {}}; }
 
   bool running(ReplicaId number) const {
     return processes.contains(number) && processes.at(number).core;
@@ -231,7 +246,15 @@ class Cluster {
       while (const auto completion = process.disk.perform_next()) core.completed(*completion);
     }
     core.tick();
-    ReplicaCore::Outputs out = core.proceed();
+    const MachineRunner runner = runner_of(process);
+    core.proceed();
+    for (MachineWork work; core.take_work(work); core.proceed()) {
+      runner.run(work);
+      core.finish_work(work);
+    }
+    while (process.views.poll(core, runner)) core.proceed();
+    ReplicaCore::Outputs out = std::exchange(core.outputs(), {});
+    out.frames.insert(out.frames.end(), out.responses.begin(), out.responses.end());
     if (out.peers) process.peers = *out.peers;
     process.disk.ask(out.disk);
     process.logged.insert(process.logged.end(), out.log.begin(), out.log.end());
@@ -240,10 +263,6 @@ class Cluster {
       if (const auto receiver = dial(process, to)) {
         packets_.push_back({number, *receiver, introduce(process, to), std::move(frame)});
       }
-    }
-    for (const auto& [request, result] : out.results) {
-      calls[process.calls.at(request)] = result;
-      process.calls.erase(request);
     }
   }
 

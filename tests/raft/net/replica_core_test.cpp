@@ -103,7 +103,7 @@ TEST(ReplicaCore, performs_only_the_first_copy_of_an_attempt_for_its_term) {
   ReplicaCore& core = *cluster.processes.at(leader).core;
   const Term term{core.status().term};
   const auto forward = [&](RequestId id, const std::string& bytes) {
-    EXPECT_TRUE(core.receive(leader % 3 + 1, encode(ForwardFrame{id, command(bytes)})));
+    EXPECT_TRUE(core.receive(leader % 3 + 1, encode_forward(id, command(bytes))));
   };
   for (int copy = 0; copy < 2; ++copy) {
     forward(7, "untagged");

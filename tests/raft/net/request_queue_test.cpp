@@ -11,15 +11,15 @@ namespace {
 
 // "+" for each request that the queue has kept, and "-" for each that it has replaced by an error.
 std::string take(RequestQueue& queue) {
-  std::vector<RequestQueue::Item> items;
+  std::vector<Call> items;
   queue.take(items);
   std::string kept;
-  for (const RequestQueue::Item& item : items) kept += item.request ? '+' : '-';
+  for (const Call& item : items) kept += item.request ? '+' : '-';
   return kept;
 }
 
 void push(RequestQueue& queue, std::size_t size) {
-  queue.push({.bytes = std::string(size, 'x')}, [](const Result&) {});
+  queue.push({.bytes = std::string(size, 'x')}, [](const Result&) {}, /*blocking=*/false);
 }
 
 TEST(RequestQueue, counts_queued_and_pending_bytes_together) {

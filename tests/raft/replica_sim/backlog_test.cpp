@@ -17,7 +17,7 @@ TEST(ABacklog, CostsNoLeaderAndNoCommandThatCanBeAppliedInTime) {
   EXPECT_EQ(cluster.elections(), 0U);
   EXPECT_EQ(cluster.rejected + cluster.unknown, 0);
   EXPECT_GT(cluster.succeeded, 6000);
-  EXPECT_LE(cluster.leader().longest_turn, 7ms);
+  EXPECT_LE(cluster.leader().longest_batch, 7ms);
 }
 
 TEST(ABacklog, LetsRequestsTimeOutOnTimeEvenIfOneCallTakesManyTicks) {
@@ -97,31 +97,6 @@ TEST(ABacklog, CostsNoLeaderAfterARestartOfTheCluster) {
   cluster.run(6s);
   EXPECT_GT(applied(cluster.leader()), 9000U);
   EXPECT_EQ(cluster.elections(), elections);
-}
-
-TEST(ABacklog, StaysWithinItsLimitAtAFollowerThatCatchesUp) {
-  for (const net::Pacing& pacing :
-       {net::Pacing{.max_backlog_entries = 100}, net::Pacing{.max_backlog_bytes = 4000}}) {
-    Cluster cluster(0ms, 1, 3, pacing);
-    Replica& slow = cluster.follower();
-    slow.max_call_time = 2ms;
-    for (int i = 0; i < 200; ++i) {
-      cluster.submit(cluster.leader(), Kind::propose, 20);
-      cluster.run(10ms);
-    }
-    EXPECT_EQ(cluster.rejected + cluster.unknown, 0);
-    EXPECT_GT(cluster.succeeded, 3900);
-
-    // Cut off, it can apply only what it has accepted: the limit, and one message of 1,024 entries.
-    const std::uint64_t before = applied(slow);
-    cluster.replicas.cut(cluster.leader(), slow, 8s);
-    cluster.run(8s);
-    EXPECT_LT(applied(slow) - before, 100U + 1024U);
-    cluster.run(10s);
-    EXPECT_EQ(applied(slow), applied(cluster.leader()));
-    EXPECT_EQ(cluster.elections(), 0U);
-    EXPECT_LE(slow.longest_turn, 7ms);
-  }
 }
 
 TEST(ABacklog, ShrinksAtARestartedFollowerAlthoughTheLoadNeverPauses) {

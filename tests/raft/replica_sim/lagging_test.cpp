@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "raft/replica_sim/loaded_cluster.h"
@@ -14,21 +13,6 @@
 
 namespace raft::replica_sim::loaded {
 namespace {
-
-bool has_logged(const Replica& replica, std::string_view text) {
-  return std::ranges::any_of(replica.logged, [&](const auto& line) { return line.contains(text); });
-}
-
-// Proposes a command every 20 ms, and returns the time until the first succeeds.
-Millis time_until_a_write(Cluster& cluster, Replica& at) {
-  const Millis since = cluster.replicas.now();
-  const int before = cluster.succeeded;
-  while (cluster.succeeded == before && cluster.replicas.now() - since < 20s) {
-    cluster.submit(at, Kind::propose, 1);
-    cluster.run(20ms);
-  }
-  return cluster.replicas.now() - since;
-}
 
 // A split vote costs any cluster another election, so the limit counts from the first new leader.
 TEST(AfterALeaderCrash, WritesResumeSoonWhoeverWins) {
@@ -59,24 +43,21 @@ TEST(AfterALeaderCrash, WritesResumeSoonWhoeverWins) {
   EXPECT_GE(in_three_timeouts, seeds * 9 / 10);
 }
 
-TEST(AfterALeaderCrash, AFollowerAcknowledgesWhileItReplaysMoreThanItsLimit) {
-  for (const net::Pacing& pacing :
-       {net::Pacing{.max_backlog_entries = 500}, net::Pacing{.max_backlog_bytes = 20'000}}) {
-    Cluster cluster(0ms, 1, 3, pacing);
-    Replica& healthy = cluster.follower();
-    Replica& replaying = cluster.follower(2);
-    cluster.submit(cluster.leader(), Kind::propose, 5000);
-    cluster.run(2s);
-    cluster.replicas.crash(replaying, false);
-    replaying.max_call_time = 10ms;
-    cluster.replicas.start(replaying);
-    cluster.run(1s);
+TEST(AfterALeaderCrash, AFollowerAcknowledgesWhileItReplays) {
+  Cluster cluster(0ms);
+  Replica& healthy = cluster.follower();
+  Replica& replaying = cluster.follower(2);
+  cluster.submit(cluster.leader(), Kind::propose, 5000);
+  cluster.run(2s);
+  cluster.replicas.crash(replaying, false);
+  replaying.max_call_time = 10ms;
+  cluster.replicas.start(replaying);
+  cluster.run(1s);
 
-    cluster.replicas.crash(cluster.leader(), false);
-    while (cluster.replicas.leader() == nullptr) cluster.run(10ms);
-    EXPECT_LE(time_until_a_write(cluster, healthy), election_timeout);
-    EXPECT_LT(applied(replaying), 2500U);
-  }
+  cluster.replicas.crash(cluster.leader(), false);
+  while (cluster.replicas.leader() == nullptr) cluster.run(10ms);
+  EXPECT_LE(time_until_a_write(cluster, healthy), election_timeout);
+  EXPECT_LT(applied(replaying), 2500U);
 }
 
 TEST(ALeaderThatFallsBehind, HandsOverAndSaysWhy) {
@@ -136,7 +117,7 @@ TEST(AHopelessFollower, DoesNotSlowTheLeaderAndIsNamedInItsLog) {
 class Addition {
  public:
   Addition(std::uint64_t entries_per_snapshot, Millis membership_timeout, unsigned members = 1)
-      : cluster(0ms, 1, members, {.max_backlog_entries = 2000}, entries_per_snapshot) {
+      : cluster(0ms, 1, members, {}, entries_per_snapshot) {
     for (Machine* const machine : cluster.replicas.machines()) {
       Replica& replica = *cluster.replicas.find(machine->id);
       replica.membership_timeout = static_cast<std::uint64_t>(membership_timeout / 10ms);

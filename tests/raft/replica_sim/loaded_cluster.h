@@ -6,8 +6,10 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 #include "raft/replica_sim/simulated_replicas.h"
 
@@ -51,7 +53,8 @@ class Cluster {
   // With `repeat`, each result starts another request, while the replica runs.
   void submit(Replica& at, Kind kind, int count, bool repeat = false) {
     for (int i = 0; i < count; ++i) {
-      const std::string bytes = kind == Kind::read ? "k" : fmt::format("#{} k=1", ++sent);
+      const std::string bytes =
+          kind == Kind::read ? "k" : fmt::format("#{}{:.<{}} k=1", ++sent, "", padding);
       replicas.submit(at, {.kind = kind, .bytes = bytes},
                       [=, this, &at, since = replicas.now()](const net::Result& result) {
                         record(result, replicas.now() - since);
@@ -65,12 +68,13 @@ class Cluster {
   Millis stop(Replica& replica) {
     const Millis since = replicas.now();
     replicas.shut_down(replica);
-    while (!replica.core->stopped() || replica.paused_until >= replicas.now()) run(1ms);
+    while (!replica.core->stopped() || !replica.callbacks.empty()) run(1ms);
     replicas.crash(replica, false);
     return replicas.now() - since;
   }
 
-  int sent = 0;  // commands
+  std::size_t padding = 0;  // bytes in each command, which the state machine keeps
+  int sent = 0;             // commands
   int succeeded = 0;
   int rejected = 0;
   int unknown = 0;
@@ -92,6 +96,21 @@ class Cluster {
 
 inline std::uint64_t applied(const Replica& replica) {
   return replica.core->status().applied_index;
+}
+
+inline bool has_logged(const Replica& replica, std::string_view text) {
+  return std::ranges::any_of(replica.logged, [&](const auto& line) { return line.contains(text); });
+}
+
+// Proposes a command every 20 ms, and returns the time until the first succeeds.
+inline Millis time_until_a_write(Cluster& cluster, Replica& at) {
+  const Millis since = cluster.replicas.now();
+  const int before = cluster.succeeded;
+  while (cluster.succeeded == before && cluster.replicas.now() - since < 20s) {
+    cluster.submit(at, Kind::propose, 1);
+    cluster.run(20ms);
+  }
+  return cluster.replicas.now() - since;
 }
 
 }  // namespace raft::replica_sim::loaded

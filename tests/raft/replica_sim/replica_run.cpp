@@ -30,7 +30,8 @@ constexpr Millis certainly_down{1500};  // no probe can have reached a replica s
 constexpr Millis max_hand_over{300};    // half of the shortest election timeout
 
 // Every second seed has state machines that take time. These limits let a few commands reach them.
-const net::Pacing tight_pacing{.max_queue_time = Millis(20), .max_backlog_entries = 3};
+const net::Pacing tight_pacing{
+    .max_queue_time = Millis(20), .max_backlog_bytes = 400, .chunk_bytes = 300};
 
 bool is_rejected(const net::Result& result) {
   return !result && result.error().kind == net::Error::Kind::rejected;

@@ -26,12 +26,16 @@ class SimulatedReplicas::Store final : public net::StateMachine {
   }
   std::string query(std::string_view key) const override {
     take_time();
-    replica_.turn_time += replica_.query_time;
+    replica_.batch_time += replica_.query_time;
     return values_.get(key);
   }
-  std::string snapshot() const override { return commands_; }
+  std::string snapshot() const override {
+    ++replica_.snapshots;
+    return commands_;
+  }
   bool restore(std::string_view snapshot) override {
     if (replica_.running) ++cluster_.findings().coverage["snapshots installed"];
+    ++replica_.restores;
     values_ = {};
     commands_.clear();
     applied_ = 0;
@@ -44,7 +48,7 @@ class SimulatedReplicas::Store final : public net::StateMachine {
  private:
   void take_time() const {
     const Millis most = replica_.max_call_time;
-    if (most > Millis(0)) replica_.turn_time += cluster_.between((most + Millis(1)) / 2, most);
+    if (most > Millis(0)) replica_.batch_time += cluster_.between((most + Millis(1)) / 2, most);
   }
   std::string execute(std::string_view command) {
     cluster_.check_applied(replica_.cluster, applied_++, command);
@@ -127,7 +131,8 @@ bool SimulatedReplicas::boot(Machine& machine) {
   const std::uint64_t salt = stirred(stirred(settings().seed) + replica.id) + replica.incarnation;
   replica.state = std::make_unique<Store>(*this, replica);
   net::Pacing pacing = pacing_;
-  pacing.clock = [this, &replica] { return now() + replica.turn_time; };
+  pacing.clock = [this, &replica] { return now() + replica.batch_time; };
+  replica.runner.emplace(*replica.state, replica.disk, pacing);
   auto core = net::ReplicaCore::start({.log = {.owner = {replica.cluster, replica.id},
                                                .segment_size = shared.log.segment_size,
                                                .salt = salt},
@@ -141,9 +146,12 @@ bool SimulatedReplicas::boot(Machine& machine) {
                                        .address = replica.url,
                                        .directory = "the directory",
                                        .admission = admission_settings(replica)},
-                                      *replica.state, replica.disk);
-  if (!core) {
-    findings().fail(now(), Guarantee::recovery, replica.name + " cannot start: " + core.error());
+                                      replica.disk);
+  const auto snapshot = core ? core->initial_snapshot() : std::nullopt;
+  const auto failure = snapshot ? replica.runner->restore(*snapshot) : std::nullopt;
+  if (!core || failure) {
+    findings().fail(now(), Guarantee::recovery,
+                    replica.name + " cannot start: " + (failure ? *failure : core.error()));
     return false;
   }
   replica.core.emplace(*std::move(core));
@@ -159,6 +167,8 @@ void SimulatedReplicas::shut_down(Machine& machine) {
 void SimulatedReplicas::kill(Machine& machine) {
   Replica& replica = replica_of(machine);
   replica.core.reset();
+  replica.work = {};
+  replica.views = {};
   replica.routes.clear();
   replica.dialed.clear();
   const net::Result unknown = std::unexpected(net::Error{net::Error::Kind::unknown, "crashed"});
@@ -178,26 +188,54 @@ void SimulatedReplicas::disk_completed(Machine& machine,
 
 void SimulatedReplicas::take_turn(Machine& machine) {
   Replica& replica = replica_of(machine);
+  net::ReplicaCore& core = *replica.core;
   for (auto& [request, done] : std::exchange(replica.unsubmitted, {})) {
-    replica.callbacks.emplace(replica.core->submit(std::move(request)), std::move(done));
+    replica.callbacks.emplace(++calls_, std::move(done));
+    const auto finish = [this, &replica, number = calls_](const net::Result& result) {
+      finish_call(replica, number, result);
+    };
+    net::Call call{std::move(request), finish, replica.blocks};
+    core.submit(call);
   }
-  net::ReplicaCore::Outputs out = replica.core->proceed();
-  const Millis taken = std::exchange(replica.turn_time, {});
-  if (taken == Millis(0)) return end_turn(replica, out);
+  core.proceed();
+  while (replica.views.poll(core, *replica.runner)) core.proceed();
+  end_turn(replica, std::exchange(core.outputs(), {}));
+  if (replica.core && core.take_work(replica.work)) run_work(replica);
+}
 
-  // The thread is blocked until then. Afterwards it gets one of the ticks that have come due.
-  replica.longest_turn = std::max(replica.longest_turn, taken);
-  replica.paused_until = now() + taken;
-  const auto ticks = replica.paused_until / settings().member.tick - now() / settings().member.tick;
-  after(taken, [this, &replica, ticks, incarnation = replica.incarnation, out = std::move(out)] {
-    if (replica.incarnation != incarnation) return;
-    end_turn(replica, out);
-    if (ticks > 1) replica.core->missed_ticks(static_cast<std::uint64_t>(ticks - 1));
-    if (ticks > 0) post(replica, incarnation, [this, &replica] { tick(replica); });
+void SimulatedReplicas::finish_call(Replica& replica, std::uint64_t call,
+                                    const net::Result& result) {
+  if (const auto done = replica.callbacks.extract(call)) return done.mapped()(result);
+  findings().fail(now(), Guarantee::driver_contract, replica.name + " gave a second result.");
+}
+
+// A restore reads its file last, so that a newer snapshot has time to replace that file.
+void SimulatedReplicas::run_work(Replica& replica) {
+  using enum net::MachineWork::Kind;
+  Millis delay = std::max(replica.slow_jobs_until - now(), Millis(0));
+  if (replica.work.kind == snapshot) delay += replica.snapshot_time;
+  if (replica.work.kind == restore) delay += replica.restore_time;
+  wait(replica, delay, [this, &replica] {
+    replica.runner->run(replica.work);
+    const Millis taken = std::exchange(replica.batch_time, {});
+    replica.longest_batch = std::max(replica.longest_batch, taken);
+    wait(replica, taken, [this, &replica] {
+      replica.core->finish_work(replica.work);
+      take_turn(replica);
+    });
   });
 }
 
-void SimulatedReplicas::end_turn(Replica& replica, const net::ReplicaCore::Outputs& out) {
+// Goes on after the delay, and after any pause, unless the replica has crashed by then.
+void SimulatedReplicas::wait(Replica& replica, Millis delay, const std::function<void()>& then) {
+  after(delay, [this, &replica, then, incarnation = replica.incarnation] {
+    if (!replica.running || replica.incarnation != incarnation) return;
+    if (now() < replica.paused_until) return wait(replica, replica.paused_until - now(), then);
+    then();
+  });
+}
+
+void SimulatedReplicas::end_turn(Replica& replica, net::ReplicaCore::Outputs out) {
   if (out.peers) {
     // The transport opens a new connection to a peer whose addresses have changed.
     for (auto& [id, incarnation] : replica.dialed) {
@@ -211,16 +249,10 @@ void SimulatedReplicas::end_turn(Replica& replica, const net::ReplicaCore::Outpu
   if (out.announce) replica.announced.clear();
   ask_disk(replica, out.disk);
   for (const auto& [to, frame] : out.frames) send(replica, to, frame);
+  for (const auto& [to, frame] : out.responses) send(replica, to, frame);
   for (const std::string& line : out.log) note("{} logs: {}", replica.name, line);
   replica.logged.insert(replica.logged.end(), out.log.begin(), out.log.end());
-  for (const auto& [id, result] : out.results) {
-    if (const auto done = replica.callbacks.extract(id)) {
-      done.mapped()(result);
-    } else {
-      findings().fail(now(), Guarantee::driver_contract, replica.name + " gave a second result.");
-    }
-  }
-  if (replica.core->busy()) schedule_turn(replica);
+  for (auto& [done, result] : out.results) done(std::move(result));
   turn_ended(replica, std::exchange(members_[replica.id], replica.members()));
   const std::string stopped = replica.core ? replica.core->status().stopped.value_or("") : "";
   if (stopped.contains("has met this replica")) stop_refused(replica, stopped);

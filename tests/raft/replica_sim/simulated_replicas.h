@@ -1,6 +1,7 @@
 #pragma once
 /// @file
-/// Runs the library's ReplicaCore on simulated machines, as net/replica.cpp does on real ones.
+/// Runs the library's ReplicaCore on simulated machines, as net/replica_threads.cpp does on real
+/// ones. The state machine works beside the core, and its calls take simulated time.
 
 #include <cstddef>
 #include <deque>
@@ -14,6 +15,8 @@
 #include <utility>
 #include <vector>
 
+#include "raft/net/view_writer.h"
+#include "raft/replica/machine_runner.h"
 #include "raft/replica/replica_core.h"
 #include "sim/member_sim/environment.h"
 
@@ -32,17 +35,25 @@ struct Replica : Machine {
   std::uint64_t cluster = first_cluster;
   Configuration initial = {};
   std::unique_ptr<net::StateMachine> state = {};
+  std::optional<net::MachineRunner> runner = {};
   std::optional<net::ReplicaCore> core = {};
+  net::MachineWork work = {};
+  net::ViewWriter views = {};
   std::vector<std::pair<net::Request, Callback>> unsubmitted = {};  ///< during a pause
-  std::map<net::RequestId, Callback> callbacks = {};
+  std::map<std::uint64_t, Callback> callbacks = {};                 ///< by call
+  bool blocks = false;  ///< whether its callers use the blocking methods
   std::map<net::ReplicaId, std::uint64_t> dialed = {};  ///< the peer's incarnation, or 0
   std::uint64_t membership_timeout = 0;                 ///< in ticks, from its next start
   std::vector<std::string> logged = {};
 
   Millis max_call_time{0};  ///< each apply() and query() takes from half of this to all of it
   Millis query_time{0};     ///< what query() takes in addition
-  Millis turn_time{0};      ///< of the calls in the current turn
-  Millis longest_turn{0};
+  Millis snapshot_time{0};
+  Millis restore_time{0};  ///< except at its start
+  Millis batch_time{0};    ///< of the calls so far in the batch that is running
+  Millis longest_batch{0};
+  int snapshots = 0;
+  int restores = 0;
 
   bool leads() const { return core && core->status().leader == id; }
   net::Members members() const { return core ? core->status().members : net::Members{}; }
@@ -97,7 +108,10 @@ class SimulatedReplicas final : public member_sim::Environment {
   std::expected<void, std::string> check_peer(Machine& from, const member_sim::Handshake& sent,
                                               Machine& to) override;
   void rejected_by(Machine& machine, const Machine& peer, const std::string& reason) override;
-  void end_turn(Replica& replica, const net::ReplicaCore::Outputs& out);
+  void finish_call(Replica& replica, std::uint64_t call, const net::Result& result);
+  void run_work(Replica& replica);
+  void wait(Replica& replica, Millis delay, const std::function<void()>& then);
+  void end_turn(Replica& replica, net::ReplicaCore::Outputs out);
   void update_connections(Replica& replica);
   void send(Replica& from, net::ReplicaId to_id, const std::string& frame);
   void receive_foreign(const Replica& from, Replica& to, const std::string& frame);
@@ -108,6 +122,7 @@ class SimulatedReplicas final : public member_sim::Environment {
   std::deque<Replica> replicas_;
   std::map<net::ReplicaId, net::Members> members_;  // of each replica, after its last turn
   std::map<std::uint64_t, Applied> applied_;        // in each cluster
+  std::uint64_t calls_ = 0;
   std::uint64_t foreign_frames_ = 0;
 };
 

@@ -1,0 +1,352 @@
+#include "raft/net/replica_threads.h"
+
+#include <algorithm>
+#include <exception>
+#include <new>
+#include <utility>
+#include <variant>
+
+#include "raft/net/replica_options.h"
+#include "raft/transport/unlocked.h"
+
+namespace raft::net {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr const char* replica_stopped = "the replica has stopped";
+
+// Beyond these, waking the disk thread costs little in comparison, and frees the main thread.
+constexpr std::chrono::nanoseconds max_fast_sync = 1ms;
+constexpr std::size_t max_small_write_bytes = std::size_t{32} << 10;
+
+thread_local const ReplicaThreads* owner_of_this_thread = nullptr;
+thread_local bool is_in_batch = false;
+
+// Sets a flag for its own lifetime.
+class Raised {
+ public:
+  explicit Raised(bool& flag) : flag_(flag) { flag_ = true; }
+  ~Raised() { flag_ = false; }
+
+ private:
+  bool& flag_;
+};
+
+bool is_small_write(const storage::DiskOperation& operation) {
+  const auto* const write = std::get_if<storage::Write>(&operation.work);
+  return write != nullptr ? write->bytes.size() <= max_small_write_bytes
+                          : std::holds_alternative<storage::Sync>(operation.work);
+}
+
+}  // namespace
+
+// ---- Starting and stopping
+
+ReplicaThreads::ReplicaThreads(const ReplicaOptions& options, ReplicaCore core,
+                               const MachineRunner& runner)
+    : options_(options),
+      tick_interval_(tick_interval(options)),
+      runner_(runner),
+      status_(core.status()),
+      core_(std::move(core)),
+      out_(core_.outputs()) {}
+
+ReplicaThreads::~ReplicaThreads() { stop(); }
+
+// The threads wait for the lock, so they do nothing unless all of them start.
+std::expected<void, std::string> ReplicaThreads::start(Configuration initial, ReplicaTls tls,
+                                                       const std::vector<Address>& ips,
+                                                       storage::FileDisk disk) {
+  const Lock lock(loop_.mutex());
+  finished_ = true;
+  network_.emplace(options_, std::move(initial), std::move(tls), loop_, core_,
+                   [this](std::string message) { log(std::move(message)); });
+  if (auto listening = network_->listen(ips); !listening) return listening;
+  disk_.emplace(
+      std::move(disk), [this](const auto& completions) { disk_finished(completions); },
+      [this](const std::string&, auto time) { disk_is_fast_ = time <= max_fast_sync; },
+      [this](std::string message) {
+        const Lock log_lock(loop_.mutex());
+        log(std::move(message));
+      });
+  for (const auto step : {&ReplicaThreads::main_step, &ReplicaThreads::standby_step,
+                          &ReplicaThreads::snapshot_step}) {
+    threads_.emplace_back(&ReplicaThreads::run, this, step);
+  }
+  next_tick_ = Clock::now() + tick_interval_;
+  finished_ = false;
+  return {};
+}
+
+void ReplicaThreads::stop() {
+  {
+    Lock lock(loop_.mutex());
+    if (std::exchange(stopping_, true)) return;
+    guard(lock, [this] {
+      if (finished_) return;
+      core_.shut_down(replica_stopped);
+      loop_.wake();
+    });
+  }
+  for (std::thread& thread : threads_) thread.join();
+  disk_.reset();
+  network_.reset();
+  queue_.close({.message = replica_stopped, .permanent = true});
+}
+
+void ReplicaThreads::run(void (ReplicaThreads::*step)(Lock&)) {
+  owner_of_this_thread = this;
+  Lock lock(loop_.mutex());
+  while (!finished_) guard(lock, [&] { (this->*step)(lock); });
+}
+
+// An exception must stop the replica, and not its host. It can leave the core in any state, so all
+// that remains is to fail the requests. That takes memory too, and the next turn tries again.
+void ReplicaThreads::guard(Lock& lock, const auto& action) {
+  try {
+    return action();
+  } catch (const std::bad_alloc&) {
+    abandon("out of memory; raise the memory limit and restart");
+  } catch (const std::exception& exception) {
+    abandon(exception.what());
+  }
+  const Unlocked unlocked(lock);
+  std::this_thread::sleep_for(10ms);
+}
+
+void ReplicaThreads::abandon(const char* cause) try {
+  disk_failed_ = true;
+  out_.disk.clear();
+  out_.frames.clear();
+  out_.responses.clear();
+  if (network_) network_->disconnect();
+  core_.fail(cause);
+} catch (const std::bad_alloc&) {
+  core_.fail("out of memory");  // short enough to need none
+}
+
+// ---- The application's threads
+
+// A thread that runs a batch takes a turn after it anyway.
+void ReplicaThreads::submit(Request request, Callback done, bool blocking) {
+  const bool first = queue_.push(std::move(request), std::move(done), blocking);
+  if (first && !(is_in_batch && is_own_thread())) loop_.wake();
+}
+
+ReplicaStatus ReplicaThreads::status() const {
+  const std::lock_guard lock(status_mutex_);
+  return status_;
+}
+
+bool ReplicaThreads::is_own_thread() const { return owner_of_this_thread == this; }
+
+// Messages can contain text from the network.
+void ReplicaThreads::log(std::string message) const {
+  std::ranges::replace_if(message, [](unsigned char c) { return c < ' ' || c > '~'; }, '?');
+  if (options_.log) options_.log("replica " + std::to_string(options_.id) + ": " + message);
+}
+
+// ---- A turn, on any thread
+
+void ReplicaThreads::turn() {
+  if (calls_.empty()) queue_.take(calls_);
+  for (Call& call : calls_) {
+    if (call.done) core_.submit(call);
+  }
+  calls_.clear();
+  core_.proceed();
+  // The frames go first, because a follower's write starts later than ours and is waited for too.
+  network_->send(out_);
+  queue_.set_pending(core_.pending());
+  publish_status();  // before a caller can see its result
+  for (std::string& message : std::exchange(out_.log, {})) log(std::move(message));
+  for (auto& [done, result] : out_.results) done(std::move(result));
+  out_.results.clear();
+
+  const bool has_view = static_cast<bool>(out_.view);
+  if (has_view) view_ = std::exchange(out_.view, nullptr);
+  if (has_view || (awaits_disk_for_snapshot_ && core_.snapshot_bytes_wanted() != 0U)) {
+    snapshot_changed_.notify_one();
+  }
+}
+
+// The turn of a thread other than the main one.
+void ReplicaThreads::turn_aside() {
+  turn();
+  pass_to_disk_thread();
+  if (main_is_idle_ && core_.has_work()) loop_.wake();
+}
+
+void ReplicaThreads::publish_status() {
+  const std::lock_guard lock(status_mutex_);
+  core_.update_status(status_);
+}
+
+// Input is handled before the tick, so a thread that was stalled does not mistake its own delay for
+// a silent leader.
+void ReplicaThreads::poll(Lock& lock, bool wait) {
+  if (const auto missed = (Clock::now() - next_tick_) / tick_interval_; missed > 0) {
+    next_tick_ += missed * tick_interval_;
+    core_.missed_ticks(static_cast<std::uint64_t>(missed));
+  }
+  loop_.poll(lock, wait ? std::optional(next_tick_) : std::nullopt);
+  const Clock::time_point now = Clock::now();
+  if (now < next_tick_) return;
+  next_tick_ += tick_interval_;
+  if (next_tick_ <= now) next_tick_ = now + tick_interval_;
+  core_.tick();
+  network_->tick();
+}
+
+// ---- The main thread
+
+void ReplicaThreads::main_step(Lock& lock) {
+  const bool has_job = core_.has_work() || !out_.disk.empty();
+  if (standby_has_sockets_ && !has_job) {
+    const Raised idle(main_is_idle_);
+    loop_.wake();
+    sockets_returned_.wait(lock, [this] { return !standby_has_sockets_; });
+  } else if (!standby_has_sockets_) {
+    const Raised idle(main_is_idle_);
+    poll(lock, !has_job && queue_.empty());
+  }
+  turn();
+
+  if (should_sync_here()) sync_here(lock);
+  pass_to_disk_thread();
+  if (core_.take_work(main_work_)) {
+    ++jobs_;
+    const Raised away(main_is_away_);
+    run_work(lock, main_work_);
+    // The callbacks of the commands that were just applied need not wait for the sockets.
+    if (out_.disk.empty() && core_.take_callbacks(main_work_)) run_work(lock, main_work_);
+  }
+
+  if (stopping_ && core_.stopped() && core_.pending().count == 0 && !standby_has_sockets_) {
+    finished_ = true;
+    snapshot_changed_.notify_one();
+  }
+}
+
+// Even a batch that throws must be finished, or no later one could tell the callers.
+void ReplicaThreads::run_work(Lock& lock, MachineWork& work) {
+  queue_.set_pending(core_.pending());  // a callback may replace its request
+  guard(lock, [&] {
+    const Unlocked unlocked(lock);
+    const Raised in_batch(is_in_batch);
+    runner_.run(work);
+  });
+  core_.finish_work(work);
+  turn();
+}
+
+// ---- The disk
+
+// A query can run only on the main thread, so that thread avoids the disk while there are reads.
+bool ReplicaThreads::should_sync_here() const {
+  constexpr std::size_t operations_per_write = 3;  // the entries, their sync, and the manifest
+  return !out_.disk.empty() && disk_is_fast_ && !disk_failed_ && batches_on_disk_thread_ == 0 &&
+         !core_.expects_reads() && out_.disk.size() <= operations_per_write &&
+         std::ranges::all_of(out_.disk, is_small_write);
+}
+
+void ReplicaThreads::sync_here(Lock& lock) {
+  const storage::DiskOperations operations = std::exchange(out_.disk, {});
+  std::vector<storage::DiskCompletion> completions;
+  core_.set_machine_blocked(true);
+  ++jobs_;
+  {
+    const Raised away(main_is_away_);
+    const Raised syncing(main_is_syncing_);
+    const Unlocked unlocked(lock);
+    completions = disk_->perform(operations);
+  }
+  core_.set_machine_blocked(false);
+  complete(completions);
+  turn();
+}
+
+// Operations must keep their order, so they wait while the main thread performs earlier ones.
+void ReplicaThreads::pass_to_disk_thread() {
+  if (disk_failed_) out_.disk.clear();
+  if (out_.disk.empty() || main_is_syncing_) return;
+  disk_->ask(std::exchange(out_.disk, {}));
+  ++batches_on_disk_thread_;
+}
+
+void ReplicaThreads::disk_finished(const std::vector<storage::DiskCompletion>& completions) {
+  owner_of_this_thread = this;
+  Lock lock(loop_.mutex());
+  --batches_on_disk_thread_;
+  guard(lock, [&] {
+    complete(completions);
+    if (!finished_) turn_aside();
+  });
+}
+
+void ReplicaThreads::complete(const std::vector<storage::DiskCompletion>& completions) {
+  for (const storage::DiskCompletion& completion : completions) {
+    disk_failed_ = disk_failed_ || completion.error;
+    core_.completed(completion);
+  }
+}
+
+// ---- The standby thread
+
+void ReplicaThreads::standby_step(Lock& lock) {
+  const std::uint64_t jobs = jobs_;
+  {
+    const Unlocked unlocked(lock);
+    std::this_thread::sleep_for(std::clamp<Clock::duration>(tick_interval_, 1ms, 10ms));
+  }
+  if (!main_is_away_ || jobs_ != jobs) return;
+
+  standby_has_sockets_ = true;
+  while (!main_is_idle_) {
+    guard(lock, [&] {
+      poll(lock, queue_.empty());
+      turn();
+      pass_to_disk_thread();
+      // Requests time out on time even if the disk hangs.
+      if (main_is_syncing_ && core_.take_callbacks(standby_work_)) run_work(lock, standby_work_);
+    });
+  }
+  standby_has_sockets_ = false;
+  sockets_returned_.notify_one();
+}
+
+// ---- The snapshot thread
+
+void ReplicaThreads::snapshot_step(Lock& lock) {
+  snapshot_changed_.wait(lock, [this] { return view_ || finished_; });
+  if (!view_) return;
+  SnapshotView view = std::exchange(view_, nullptr);
+  const bool is_needed = core_.snapshot_bytes_wanted().has_value();
+  std::optional<std::string> failure;
+  {
+    const Unlocked unlocked(lock);
+    if (is_needed) failure = runner_.write(view, [this](auto chunk) { return write_chunk(chunk); });
+    view = nullptr;
+  }
+  core_.end_snapshot(std::move(failure));
+  if (!finished_) turn_aside();
+}
+
+// The view waits for the disk, so the replica never has more than a chunk of it in memory.
+std::optional<std::uint64_t> ReplicaThreads::write_chunk(std::string_view chunk) {
+  Lock lock(loop_.mutex());
+  {
+    const Raised waiting(awaits_disk_for_snapshot_);
+    snapshot_changed_.wait(lock, [this] { return core_.snapshot_bytes_wanted() != 0U; });
+  }
+  const std::optional<std::uint64_t> wanted = core_.snapshot_bytes_wanted();
+  if (!wanted) return std::nullopt;
+  guard(lock, [&] {
+    core_.write_snapshot(chunk);
+    turn_aside();
+  });
+  return wanted;
+}
+
+}  // namespace raft::net

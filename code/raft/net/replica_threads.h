@@ -1,0 +1,117 @@
+#pragma once
+/// @file
+/// The threads that run a ReplicaCore. One lock guards the core and the sockets. A thread releases
+/// it for whatever can take long, and then takes a turn itself, instead of waking another for that.
+///
+/// - The *main* thread waits for the sockets and calls the state machine. It also syncs small
+///   writes while the disk is fast. So a lone command wakes no other thread.
+/// - The *standby* thread looks once per tick whether the main thread is stuck in one of those
+/// jobs,
+///   and then takes over the sockets. It never calls the state machine.
+/// - The *disk* thread performs all other disk operations.
+/// - The *snapshot* thread writes the state machine's views.
+
+#include <atomic>
+#include <chrono>
+#include <condition_variable>
+#include <cstdint>
+#include <expected>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <thread>
+#include <vector>
+
+#include "raft/directory/disk_thread.h"
+#include "raft/net/replica_network.h"
+#include "raft/net/replica_types.h"
+#include "raft/net/request_queue.h"
+#include "raft/replica/machine_runner.h"
+#include "raft/replica/replica_core.h"
+#include "raft/transport/event_loop.h"
+
+namespace raft::net {
+
+/// The public methods are thread-safe, except start().
+class ReplicaThreads {
+ public:
+  /// `options` and `runner` must outlive this object.
+  ReplicaThreads(const ReplicaOptions& options, ReplicaCore core, const MachineRunner& runner);
+  /// Calls stop().
+  ~ReplicaThreads();
+
+  /// Throws if a thread or a file descriptor is unavailable.
+  std::expected<void, std::string> start(Configuration initial, ReplicaTls tls,
+                                         const std::vector<Address>& ips, storage::FileDisk disk);
+  void submit(Request request, Callback done, bool blocking);
+  ReplicaStatus status() const;
+  /// Whether the caller is one of these threads.
+  bool is_own_thread() const;
+  /// Stops the core, and waits for the threads. It may be repeated, but not concurrently.
+  void stop();
+  /// Whether the log may be incomplete. Call it after stop().
+  bool disk_failed() const { return disk_failed_; }
+  void log(std::string message) const;
+
+ private:
+  using Clock = std::chrono::steady_clock;
+  using Lock = std::unique_lock<std::mutex>;
+
+  void run(void (ReplicaThreads::*step)(Lock&));
+  void guard(Lock& lock, const auto& action);
+  void abandon(const char* cause);
+
+  void main_step(Lock& lock);
+  void standby_step(Lock& lock);
+  void snapshot_step(Lock& lock);
+  void disk_finished(const std::vector<storage::DiskCompletion>& completions);
+
+  void poll(Lock& lock, bool wait);
+  void turn();
+  void turn_aside();
+  void publish_status();
+  void run_work(Lock& lock, MachineWork& work);
+  bool should_sync_here() const;
+  void sync_here(Lock& lock);
+  void pass_to_disk_thread();
+  void complete(const std::vector<storage::DiskCompletion>& completions);
+  std::optional<std::uint64_t> write_chunk(std::string_view chunk);
+
+  const ReplicaOptions& options_;
+  const Clock::duration tick_interval_;
+  const MachineRunner& runner_;
+  RequestQueue queue_;
+  mutable std::mutex status_mutex_;
+  ReplicaStatus status_;                    // a copy, so that status() never waits for a turn
+  std::atomic<bool> disk_is_fast_ = false;  // according to its latest sync
+  EventLoop loop_;
+
+  // The loop's mutex guards these.
+  ReplicaCore core_;
+  ReplicaCore::Outputs& out_;
+  std::optional<ReplicaNetwork> network_;
+  std::vector<Call> calls_;  // from the queue
+  Clock::time_point next_tick_;
+  bool stopping_ = false;
+  bool finished_ = false;  // the threads must end
+  bool disk_failed_ = false;
+
+  std::uint64_t jobs_ = 0;     // that the main thread has begun
+  bool main_is_away_ = false;  // in such a job
+  bool main_is_syncing_ = false;
+  bool main_is_idle_ = false;  // it waits for the sockets, or for the standby thread to return them
+  bool standby_has_sockets_ = false;
+  std::uint64_t batches_on_disk_thread_ = 0;
+  std::condition_variable sockets_returned_;
+  std::condition_variable snapshot_changed_;
+  bool awaits_disk_for_snapshot_ = false;
+  SnapshotView view_;
+
+  MachineWork main_work_;
+  MachineWork standby_work_;
+  std::optional<DiskThread> disk_;
+  std::vector<std::thread> threads_;
+};
+
+}  // namespace raft::net

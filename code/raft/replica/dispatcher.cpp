@@ -1,0 +1,164 @@
+#include "raft/replica/dispatcher.h"
+
+#include <limits>
+#include <utility>
+
+#include "raft/coordination/forwarding.h"
+
+namespace raft::net {
+namespace {
+
+// A command in flight has copies in the log, the disk's queue and each connection. So further ones
+// wait while this many bytes are in flight.
+constexpr std::size_t max_bytes_in_flight = std::size_t{8} << 20;
+
+}  // namespace
+
+void Dispatcher::accept(Call& call, std::optional<Origin> origin) {
+  const bool changes_members = call.request && is_change(*call.request);
+  std::uint64_t timeout =
+      changes_members ? replica_.settings.membership_timeout : replica_.settings.request_timeout;
+  // Only the leader knows why a change takes so long, so its error must arrive in time.
+  if (changes_members && origin) timeout -= timeout / 10;
+  const RequestId id = pending_.add(call, origin, replica_.now + timeout);
+  if (changes_members && !replica_.stopped()) peers_.note_change(id);
+}
+
+// ---- Starting attempts
+
+void Dispatcher::start_attempts() {
+  room_ = std::numeric_limits<std::uint64_t>::max();
+  if (replica_.leads()) room_ = leadership_.is_ending() ? 0 : backlog_.room();
+  while (has_room()) {
+    const RequestId id = pending_.release_held();
+    if (id == 0) break;
+    // Under overload, every command would otherwise enter the log too late to get its result.
+    if (pending_.find(id)->deadline <= replica_.now + replica_.settings.request_timeout / 10) {
+      pending_.finish(id, rejection("timed out behind earlier requests"));
+    } else {
+      attempt(id);
+    }
+  }
+  pending_.take_ready(ready_);
+  for (const RequestId id : ready_) attempt(id);
+  to_.proposals.append();
+  to_.reads.ask();
+}
+
+// Results pile up while their callbacks wait for a state machine that hangs.
+bool Dispatcher::has_room() const {
+  return room_ > 0 && pending_.bytes_in_flight() < max_bytes_in_flight &&
+         pending_.callback_bytes() < PendingRequests::max_bytes;
+}
+
+// A read here would wait until the state machine has caught up.
+bool Dispatcher::should_forward_read(const PendingRequest& request) const {
+  return backlog_.far_behind() && !replica_.leads() && !request.origin && !request.local &&
+         replica_.can_reach_leader();
+}
+
+// Otherwise it rejects the request, or lets it wait for a later tick.
+bool Dispatcher::can_attempt(RequestId id, const PendingRequest& request) {
+  const std::optional<Origin>& origin = request.origin;
+  if (origin && !(replica_.leads() && replica_.term() == origin->term)) {
+    pending_.retry(id, "no leader");
+  } else if (const auto& reason = leadership_.stopping(); reason && !origin) {
+    pending_.finish(id, permanent_rejection(*reason));
+  } else if (!replica_.leads() && replica_.is_removed(replica_.id())) {
+    pending_.finish(id, permanent_rejection("this replica was removed from the cluster"));
+  } else if (const auto why = origin ? std::nullopt : peers_.reason_not_to_serve(request.request)) {
+    pending_.retry(id, *why);
+  } else if (!replica_.knows_leader()) {
+    pending_.retry(id, "no leader");
+  } else {
+    return true;
+  }
+  return false;
+}
+
+void Dispatcher::attempt(RequestId id) {
+  PendingRequest* request = pending_.find(id);
+  if (!can_attempt(id, *request)) return;
+  const Request::Kind kind = request->request.kind;
+  const bool is_local_read = kind == Request::Kind::read && !should_forward_read(*request);
+  const bool is_forwarded = !is_local_read && !replica_.leads();
+  // A request that waits for the connection keeps a known outcome.
+  if (is_forwarded && !replica_.can_reach_leader()) {
+    return pending_.retry(id, "the leader is unreachable");
+  }
+  if (is_local_read && !to_.reads.has_room()) {
+    return pending_.retry(id, "the state machine is far behind");
+  }
+  std::size_t bytes = 0;
+  if (!is_local_read && !is_change(request->request)) {
+    if (!has_room()) return pending_.hold(id);
+    --room_;
+    bytes = is_forwarded ? to_.forwarder.cost_of(request->request) : request->request.bytes.size();
+  }
+
+  // The leader expects the IDs of forwarded attempts in order.
+  const bool is_first = request->receiver == 0;
+  if (is_forwarded || !is_first) {
+    id = pending_.renew(id);
+    request = pending_.find(id);
+  }
+  request->attempt = {coordination::Attempt::State::in_flight, 0, replica_.term(), replica_.now};
+  request->receiver = is_forwarded ? replica_.leader() : replica_.id();
+  request->commit_index = replica_.commit_index();
+  pending_.start_attempt(*request, bytes);
+
+  if (is_forwarded) return to_.forwarder.send(id, *request);
+  if (kind == Request::Kind::propose) return to_.proposals.add(id, request->request.bytes);
+  if (kind == Request::Kind::read) return to_.reads.add(id);
+  to_.changes.add(id);
+}
+
+// ---- Reviewing attempts
+
+void Dispatcher::review_attempts() {
+  if (replica_.now < next_review_ && replica_.applied_term() == reviewed_term_) return;
+  next_review_ = replica_.now + replica_.timing().heartbeat_interval;
+  reviewed_term_ = replica_.applied_term();
+  pending_.for_each([this](RequestId id, PendingRequest& request) { review(id, request); });
+}
+
+void Dispatcher::review(RequestId id, PendingRequest& request) {
+  using State = PendingRequest::State;
+  if (request.state == State::waiting || request.state == State::held) return;
+  const bool is_read = request.request.kind == Request::Kind::read;
+  const bool is_local = request.receiver == replica_.id();
+  if (is_read && is_local && should_forward_read(request)) {
+    return pending_.retry(id, "the state machine is far behind");
+  }
+  if (request.state == State::readable) return;
+  // Entries do not name their request, so a replica recognizes only the commands that it appended.
+  request.attempt.maybe_applied = is_change(request.request)
+                                      ? replica_.configuration_index() > request.commit_index
+                                      : !is_read && !is_local;
+  switch (coordination::next_step(request.attempt, is_read, replica_)) {
+    case coordination::NextStep::send:
+      return pending_.retry(id, "the leader changed");
+    case coordination::NextStep::give_up:
+      return await_former_leader(id, request);
+    case coordination::NextStep::resend:
+      if (is_local || !replica_.can_reach_leader()) return;
+      request.attempt.sent_at = replica_.now;
+      return to_.forwarder.send(id, request);
+    case coordination::NextStep::wait:
+      return;
+  }
+}
+
+// It responds once it has applied the entry. That takes longer while it reports a backlog, as a
+// leader does that has handed over because of a slow call.
+void Dispatcher::await_former_leader(RequestId id, PendingRequest& request) {
+  const bool may_respond =
+      request.receiver == replica_.leader() || leadership_.is_far_behind(request.receiver);
+  if (may_respond || !request.orphaned_at) {
+    request.orphaned_at = replica_.now;
+  } else if (replica_.now - *request.orphaned_at >= replica_.timing().election_timeout_min) {
+    pending_.fail(id, "the leader changed before it responded");
+  }
+}
+
+}  // namespace raft::net

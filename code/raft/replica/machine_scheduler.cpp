@@ -1,0 +1,122 @@
+#include "raft/replica/machine_scheduler.h"
+
+#include <algorithm>
+#include <span>
+#include <string>
+#include <utility>
+
+namespace raft::net {
+
+using WorkKind = MachineWork::Kind;
+
+// ---- Choosing a batch
+
+// Callbacks and calls take turns, because each can keep producing work for itself.
+std::optional<WorkKind> MachineScheduler::next() const {
+  if (running_since_) return std::nullopt;
+  if (pending_.has_callbacks() && !ran_callbacks_) return WorkKind::callbacks;
+  if (const auto call = next_call()) return call;
+  return pending_.has_callbacks() ? std::optional(WorkKind::callbacks) : std::nullopt;
+}
+
+std::optional<WorkKind> MachineScheduler::next_call() const {
+  if (replica_.stopped() || blocked_since_) return std::nullopt;
+  if (replica_.server.snapshot_to_restore()) return WorkKind::restore;
+  if (snapshots_.is_due()) return WorkKind::snapshot;
+  if (has_entries() || reads_.has_queries()) return WorkKind::apply;
+  return std::nullopt;
+}
+
+bool MachineScheduler::has_entries() const {
+  return !replica_.server.to_apply().empty() && !backlog_.is_delayed();
+}
+
+bool MachineScheduler::take(MachineWork& work) {
+  const auto kind = next();
+  if (!kind) return false;
+  work.kind = *kind;
+  if (*kind == WorkKind::callbacks) pending_.take_callbacks(work.callbacks);
+  if (*kind == WorkKind::apply) {
+    if (has_entries()) take_entries(work);
+    reads_.take_queries(queries_per_batch_.get(), work.queries);
+  }
+  if (*kind == WorkKind::restore) {
+    work.snapshot = replica_.server.latest_snapshot();
+    replica_.server.keep_snapshot_file();
+  }
+  ran_callbacks_ = *kind == WorkKind::callbacks;
+  running_since_ = replica_.now;
+  report_busy();
+  return true;
+}
+
+// The log can change during the batch. A copy of an entry shares the bytes of its command.
+void MachineScheduler::take_entries(MachineWork& work) {
+  const std::span<const Entry> ready = replica_.server.to_apply();
+  const auto batch = ready.first(std::min(ready.size(), entries_per_batch_.get()));
+  work.entries.assign(batch.begin(), batch.end());
+  applicable_ = replica_.server.applicable_index();
+}
+
+void MachineScheduler::BatchSize::update(std::size_t given, std::size_t done) {
+  if (done < given || done == size_) size_ = std::clamp<std::size_t>(2 * done, 16, 8192);
+}
+
+void MachineScheduler::set_blocked(bool blocked) {
+  blocked_since_ = blocked ? std::optional(replica_.now) : std::nullopt;
+  report_busy();
+}
+
+void MachineScheduler::report_busy() {
+  backlog_.set_busy_since(blocked_since_ ? blocked_since_ : running_since_);
+}
+
+// ---- Its results
+
+void MachineScheduler::finish(MachineWork& work) {
+  running_since_.reset();
+  report_busy();
+  if (work.kind == WorkKind::snapshot && work.view) {
+    snapshots_.begin(std::exchange(work.view, nullptr));
+    backlog_.interrupted();
+  }
+  if (!replica_.stopped()) {
+    if (work.kind == WorkKind::restore && !work.failure) finish_restore(work);
+    if (!work.results.empty()) finish_entries(work);
+    reads_.finish_queries(work.queries, work.answers);
+    queries_per_batch_.update(work.queries.size(), work.answers.size());
+  }
+  if (const auto failure = std::exchange(work.failure, std::nullopt)) {
+    LogIndex entry = replica_.applied_index();
+    if (work.kind == WorkKind::apply) entry = entry.next();
+    if (work.kind == WorkKind::restore) entry = work.snapshot.last.index;
+    replica_.fail(*failure + " at entry " + to_string(entry));
+  }
+  work.entries.clear();
+  work.results.clear();
+  work.queries.clear();
+  work.answers.clear();
+}
+
+void MachineScheduler::finish_entries(MachineWork& work) {
+  const std::size_t count = work.results.size();
+  LogPosition last{.index = replica_.applied_index()};
+  std::uint64_t commands = 0;
+  for (std::size_t i = 0; i < count; ++i) {
+    if (work.entries[i].kind == EntryKind::command) ++commands;
+    last = {work.entries[i].term, last.index.next()};
+    proposals_.applied(last, std::move(work.results[i]));
+  }
+  entries_per_batch_.update(work.entries.size(), count);
+  backlog_.applied({commands, work.apply_start, work.apply_end, last.index < applicable_});
+  replica_.applied(last);
+}
+
+void MachineScheduler::finish_restore(const MachineWork& work) {
+  replica_.server.release_snapshot_file();
+  proposals_.restored(work.snapshot.last.index);
+  replica_.applied(work.snapshot.last);
+  backlog_.interrupted();
+}
+
+}  // namespace raft::net

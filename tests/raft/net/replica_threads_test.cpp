@@ -1,0 +1,287 @@
+// A Replica's threads: calls and syncs that hang, streamed snapshots, and many callers at once.
+
+#include <gtest/gtest.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <atomic>
+#include <chrono>
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <future>
+#include <istream>
+#include <map>
+#include <memory>
+#include <ostream>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <thread>
+#include <utility>
+#include <vector>
+
+#include "raft/core/random.h"
+#include "raft/net/replica_fixture.h"
+
+namespace raft::net::replica_threads_test {
+namespace {
+
+using namespace std::chrono_literals;
+using fixtures::eventually;
+
+// Holds up whichever thread passes it while it is closed.
+class Gate {
+ public:
+  void close() { closed_ = true; }
+  void open() {
+    closed_ = false;
+    closed_.notify_all();
+  }
+  void pass() {
+    ++waiting_;
+    closed_.wait(true);
+    --waiting_;
+  }
+  bool holds_a_thread() const { return closed_ && waiting_ > 0; }
+
+ private:
+  std::atomic<bool> closed_ = false;
+  std::atomic<int> waiting_ = 0;
+};
+
+// Counts its commands. A snapshot is the count, followed by as many dots as `padding`.
+class Counter : public StreamingStateMachine {
+ public:
+  mutable Gate calls;
+  mutable Gate views;
+  std::atomic<std::uint64_t> padding = 0;
+  std::atomic<std::size_t> result_bytes = 0;
+  std::atomic<bool> view_throws = false;
+  mutable std::atomic<bool> changed_thread = false;
+  std::atomic<int> restores = 0;
+
+  std::string apply(std::string_view command) override {
+    enter();
+    if (command == "slow") std::this_thread::sleep_for(25ms);
+    return std::to_string(++count_) + std::string(result_bytes, ' ');
+  }
+  std::string query(std::string_view /*request*/) const override {
+    enter();
+    return std::to_string(count_);
+  }
+  SnapshotView snapshot_view() const override {
+    enter();
+    return [this, count = count_](std::ostream& out) {
+      views.pass();
+      if (view_throws) throw std::runtime_error("no view");
+      out << count << std::string(padding, '.');
+    };
+  }
+  bool restore_stream(std::istream& in, std::uint64_t /*size*/) override {
+    ++restores;
+    return static_cast<bool>(in >> count_);
+  }
+
+ private:
+  void enter() const {
+    if (thread_ == std::thread::id()) thread_ = std::this_thread::get_id();
+    if (thread_ != std::this_thread::get_id()) changed_thread = true;
+    calls.pass();
+  }
+
+  std::uint64_t count_ = 0;
+  mutable std::thread::id thread_;
+};
+
+class Threads : public fixtures::Replicas {
+ protected:
+  ~Threads() override {
+    for (auto& [id, counter] : counters) {
+      counter->calls.open();
+      counter->views.open();
+    }
+    replicas.clear();
+    for (const auto& [id, counter] : counters) EXPECT_FALSE(counter->changed_thread);
+  }
+
+  Replica& launch(const ReplicaOptions& given) {
+    replicas.erase(given.id);
+    counters[given.id] = std::make_unique<Counter>();
+    return *(replicas[given.id] = Replica::start(given, *counters[given.id]).value());
+  }
+  static bool write(Replica& replica) {
+    return eventually([&] { return replica.propose("x").has_value(); });
+  }
+  // Returns the leader.
+  ReplicaId launch_three(const std::function<void(ReplicaOptions&)>& adjust = [](auto&) {}) {
+    for (const ReplicaId id : {1U, 2U, 3U}) {
+      ReplicaOptions given = options(id, 3);
+      adjust(given);
+      launch(given);
+    }
+    ReplicaId leader = 0;
+    EXPECT_TRUE(eventually([&] {
+      leader = replicas[1]->read("") ? replicas[1]->status().leader.value_or(0) : 0;
+      return leader != 0;
+    }));
+    return leader;
+  }
+
+  std::map<ReplicaId, std::unique_ptr<Counter>> counters;
+};
+
+TEST_F(Threads, answer_status_and_keep_deadlines_while_a_call_hangs) {
+  ReplicaOptions given = options(1, 1);
+  given.request_timeout = 1s;
+  Replica& replica = launch(given);
+  ASSERT_TRUE(eventually([&] { return replica.read("").has_value(); }));
+  counters[1]->calls.close();
+  EXPECT_EQ(replica.propose("hangs").error().kind, Error::Kind::unknown);
+  EXPECT_EQ(replica.read("").error().kind, Error::Kind::rejected);
+  EXPECT_EQ(replica.status().leader, 1U);
+  EXPECT_TRUE(counters[1]->calls.holds_a_thread());
+  counters[1]->calls.open();
+  EXPECT_TRUE(eventually([&] { return replica.read("") == "1"; }));
+}
+
+TEST_F(Threads, replace_a_leader_whose_machine_hangs_and_still_serve_its_callers) {
+  const ReplicaId hung = launch_three();
+  counters[hung]->calls.close();
+  replicas[hung]->propose("hangs", [](const Result&) {});
+  ASSERT_TRUE(eventually([&] { return replicas[hung]->status().leader.value_or(hung) != hung; }));
+  // The hung replica is needed for the majority.
+  const ReplicaId leader = replicas[hung]->status().leader.value_or(0);
+  replicas.erase(6 - hung - leader);
+  EXPECT_TRUE(write(*replicas[hung]));
+  EXPECT_TRUE(replicas[hung]->read(""));
+  EXPECT_TRUE(counters[hung]->calls.holds_a_thread());
+}
+
+TEST_F(Threads, apply_commands_while_a_view_is_written_and_restore_what_it_saw) {
+  Replica& replica = launch(options(1, 1));
+  counters[1]->padding = 5 << 20;
+  counters[1]->views.close();
+  int count = 0;
+  while (!counters[1]->views.holds_a_thread())
+    ASSERT_EQ(replica.propose("x"), std::to_string(++count));
+  for (int i = 0; i < 50; ++i) ASSERT_EQ(replica.propose("x"), std::to_string(++count));
+  counters[1]->views.open();
+  ASSERT_TRUE(eventually([&] {
+    for (const auto& file : std::filesystem::directory_iterator(directory / "1/log")) {
+      if (file.path().extension() == ".snapshot" && file.path().stem() != "unfinished") return true;
+    }
+    return false;
+  }));
+  EXPECT_EQ(launch(options(1, 1)).read(""), std::to_string(count));
+  EXPECT_EQ(counters[1]->restores, 1);
+}
+
+TEST_F(Threads, stop_the_replica_if_a_view_throws) {
+  Replica& replica = launch(options(1, 1));
+  counters[1]->view_throws = true;
+  EXPECT_TRUE(eventually([&] { return !replica.propose("x"); }));
+  EXPECT_EQ(replica.status().stopped, R"(the view of a snapshot threw "no view")");
+}
+
+// Together, the results exceed the limit of a connection's queue.
+TEST_F(Threads, return_many_large_results_to_a_follower) {
+  const ReplicaId leader = launch_three([](ReplicaOptions& given) {
+    given.election_timeout = 2s;
+    given.request_timeout = 300s;
+    given.entries_per_snapshot = 0;
+  });
+  for (auto& [id, counter] : counters) counter->result_bytes = 100'000;
+  std::atomic<int> succeeded = 0;
+  std::atomic<int> failed = 0;
+  for (int i = 0; i < 4000; ++i) {
+    replicas[leader % 3 + 1]->propose("x",
+                                      [&](const Result& one) { ++(one ? succeeded : failed); });
+  }
+  EXPECT_TRUE(eventually([&] { return succeeded + failed == 4000; }));
+  replicas.clear();
+  EXPECT_EQ(succeeded, 4000);
+}
+
+// Every hand-over between the threads happens here: to the standby thread and back, to the disk
+// thread, and to the snapshot thread. ThreadSanitizer runs it too.
+TEST_F(Threads, give_each_call_one_correct_result_under_stress) {
+  launch_three([](ReplicaOptions& given) { given.heartbeat_interval = 10ms; });
+  std::atomic<std::uint64_t> acknowledged = 0;
+  std::atomic<std::uint64_t> unknown = 0;
+  std::atomic<int> callbacks_due = 0;
+  const auto record = [&](const Result& result) {
+    if (result) ++acknowledged;
+    if (!result && result.error().kind == Error::Kind::unknown) ++unknown;
+  };
+  const auto call_at_random = [&](Random& random, bool reads) {
+    Replica& replica = *replicas.at(random.between(1, 3));
+    const std::string command = random.between(0, 99) == 0 ? "slow" : "x";
+    const std::uint64_t before = acknowledged;
+    switch (random.between(0, reads ? 3 : 2)) {
+      case 0:
+        return record(replica.propose(command));
+      case 1:
+        ++callbacks_due;
+        return replica.propose(command, [&](const Result& result) {
+          record(result);
+          --callbacks_due;
+        });
+      case 2:
+        EXPECT_EQ(replica.status().stopped, std::nullopt);
+        return;
+      default:
+        const Result count = replica.read("");
+        EXPECT_TRUE(!count || std::stoull(*count) >= before);
+    }
+  };
+  for (const bool reads : {false, true}) {  // the main thread syncs only while there are none
+    std::vector<std::jthread> callers;
+    for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+      callers.emplace_back([&, seed] {
+        Random random(seed);
+        for (int i = 0; i < 500; ++i) call_at_random(random, reads);
+      });
+    }
+  }
+  EXPECT_TRUE(eventually([&] { return callbacks_due == 0; }));
+  const std::uint64_t count = std::stoull(replicas[1]->read("").value());
+  EXPECT_GT(acknowledged, 1000U);
+  EXPECT_GE(count, acknowledged);
+  EXPECT_LE(count, acknowledged + unknown);
+  replicas.clear();
+}
+
+#ifdef __linux__
+Gate syncs;
+
+// After some fast syncs, the main thread performs the next one itself.
+TEST_F(Threads, call_back_at_the_deadline_while_a_sync_hangs) {
+  ReplicaOptions given = options(1, 1);
+  given.request_timeout = 2s;
+  given.entries_per_snapshot = 0;
+  Replica& replica = launch(given);
+  for (int i = 0; i < 20; ++i) ASSERT_TRUE(write(replica));
+  syncs.close();
+  std::promise<Result> outcome;
+  replica.propose("x", [&](Result result) { outcome.set_value(std::move(result)); });
+  auto result = outcome.get_future();
+  EXPECT_EQ(result.wait_for(30s), std::future_status::ready);
+  EXPECT_TRUE(syncs.holds_a_thread());
+  syncs.open();
+  EXPECT_EQ(result.get().error().kind, Error::Kind::unknown);
+  EXPECT_TRUE(write(replica));
+}
+
+#endif
+
+}  // namespace
+}  // namespace raft::net::replica_threads_test
+
+#ifdef __linux__
+// It replaces the C library's function in this whole program.
+extern "C" int fdatasync(int descriptor) {
+  raft::net::replica_threads_test::syncs.pass();
+  return static_cast<int>(::syscall(SYS_fdatasync, descriptor));
+}
+#endif

@@ -1,0 +1,238 @@
+// Liveness with state machines and disks that are slow, or that hang. Each check runs for several
+// seeds, and the simulation also checks that all replicas apply the same commands.
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "raft/replica_sim/loaded_cluster.h"
+#include "raft/replica_sim/seeds.h"
+
+namespace raft::replica_sim::loaded {
+namespace {
+
+constexpr Millis forever = 1h;
+
+class SlowMachines : public testing::TestWithParam<std::uint64_t> {
+ protected:
+  static std::uint64_t seed() { return GetParam(); }
+  static unsigned members() { return seed() % 2 == 0 ? 5 : 3; }
+};
+
+INSTANTIATE_TEST_SUITE_P(
+    Seeds, SlowMachines,
+    testing::Range<std::uint64_t>(1, 1 + std::min<std::uint64_t>(from_environment("RAFT_SEEDS", 2),
+                                                                 20)));
+
+std::vector<Replica*> all_of(Cluster& cluster) {
+  std::vector<Replica*> all;
+  for (const Machine* const machine : cluster.replicas.machines()) {
+    all.push_back(cluster.replicas.find(machine->id));
+  }
+  return all;
+}
+
+// A transfer is no election by timeout, and leaves no replica without a leader for long.
+void expect_a_leader_throughout(Cluster& cluster, Millis duration, int commands_per_step = 0) {
+  Replica& client = cluster.follower();
+  Millis without_leader{0};
+  for (Millis time{0}; time < duration; time += 10ms) {
+    cluster.submit(client, Kind::propose, commands_per_step);
+    cluster.run(10ms);
+    without_leader = client.core->status().leader ? 0ms : without_leader + 10ms;
+    ASSERT_LE(without_leader, election_timeout / 10);
+  }
+}
+
+TEST_P(SlowMachines, CommandsOfThreeSecondsCauseNoElection) {
+  Cluster cluster(0ms, seed(), members());
+  for (Replica* const replica : all_of(cluster)) replica->max_call_time = 3s;
+  for (int i = 0; i < 4; ++i) {
+    cluster.submit(cluster.follower(), Kind::propose, 1);
+    expect_a_leader_throughout(cluster, 4s);
+  }
+  EXPECT_EQ(cluster.succeeded, 4);
+}
+
+TEST_P(SlowMachines, SnapshotsOfThreeSecondsLeaveNoOutcomeUnknown) {
+  Cluster cluster(0ms, seed(), members(), {}, 1000);
+  for (Replica* const replica : all_of(cluster)) {
+    replica->snapshot_time = 3s;
+    replica->blocks = true;
+  }
+  expect_a_leader_throughout(cluster, 30s, 1);
+  cluster.run(request_timeout);
+  EXPECT_GE(cluster.leader().snapshots, 1);
+  EXPECT_EQ(cluster.succeeded, 3000);
+  // A command can wait for a hand-over, and then for the next leader's snapshot.
+  EXPECT_LE(cluster.longest_request, 3s + 5 * election_timeout / 4);
+}
+
+TEST_P(SlowMachines, ALeaderThatHangsIsReplaced) {
+  Cluster cluster(0ms, seed(), members());
+  Replica& hung = cluster.leader();
+  Replica& client = cluster.follower();
+  cluster.replicas.slow_jobs(hung, forever);
+  cluster.submit(client, Kind::propose, 1);
+  cluster.run(3 * election_timeout / 2);
+  EXPECT_FALSE(hung.leads());
+  EXPECT_LE(time_until_a_write(cluster, client), election_timeout / 10);
+
+  // Its own blocking callers are served by the new leader.
+  hung.blocks = true;
+  const int before = cluster.succeeded;
+  cluster.submit(hung, Kind::propose, 1);
+  cluster.submit(hung, Kind::read, 1);
+  cluster.run(election_timeout / 2);
+  EXPECT_EQ(cluster.succeeded, before + 2);
+}
+
+TEST(AMachineThatHangs, LetsBlockingCallsTimeOutAndKeepsNothingOfThem) {
+  Cluster cluster(0ms, 1, 1);
+  Replica& alone = cluster.leader();
+  alone.blocks = true;
+  cluster.replicas.slow_jobs(alone, 30s);
+  for (int i = 0; i < 2000; ++i) {
+    cluster.submit(alone, Kind::propose, 5);
+    cluster.submit(alone, Kind::read, 50);
+    cluster.run(10ms);
+  }
+  cluster.run(request_timeout + 20ms);
+  EXPECT_EQ(cluster.rejected + cluster.unknown, 110'000);
+  EXPECT_LE(cluster.longest_request, request_timeout + 20ms);
+  EXPECT_LE(cluster.unknown, 16) << "only the first window enters the log";
+  EXPECT_EQ(alone.core->pending().count, 0U);
+  cluster.run(6s);
+  EXPECT_LE(time_until_a_write(cluster, alone), election_timeout / 10);
+  cluster.submit(alone, Kind::read, 1);
+  cluster.run(20ms);
+  EXPECT_EQ(cluster.rejected + cluster.unknown, 110'000);
+}
+
+// The limit on the backlog is 2,000 entries or so, and the load has ten times as many.
+TEST_P(SlowMachines, WritesResumeWhenTheMajorityNeedsASlowOrHungFollower) {
+  for (const bool hangs : {false, true}) {
+    Cluster cluster(0ms, seed(), 3, {.max_backlog_bytes = 80'000, .chunk_bytes = 20'000}, 500);
+    Replica& leader = cluster.leader();
+    Replica& slow = cluster.follower();
+    Replica& healthy = cluster.follower(2);
+    slow.max_call_time = 20ms;
+    if (hangs) cluster.replicas.slow_jobs(slow, 30s);
+    for (int step = 0; step < 1000; ++step) {
+      if (step == 400 + 10 * static_cast<int>(seed())) cluster.replicas.crash(healthy, false);
+      cluster.submit(leader, Kind::propose, 20);
+      cluster.run(10ms);
+    }
+    cluster.run(election_timeout);
+    EXPECT_EQ(cluster.succeeded, 20'000);
+    EXPECT_LE(cluster.longest_request, election_timeout / 2);
+    EXPECT_TRUE(has_logged(slow, "skipping to the leader's snapshot"));
+    EXPECT_EQ(cluster.elections(), 0U);
+
+    slow.max_call_time = 0ms;
+    cluster.run(30s);
+    EXPECT_EQ(applied(slow), applied(leader));
+  }
+}
+
+TEST(AMachineThatHangs, StoresNoMoreThanItsLimitWithoutASnapshotToSkipTo) {
+  Cluster cluster(0ms, 1, 3, {.max_backlog_bytes = 4000}, 1'000'000);
+  Replica& hung = cluster.follower();
+  cluster.replicas.slow_jobs(hung, 6s);
+  for (int step = 0; step < 200; ++step) {
+    cluster.submit(cluster.leader(), Kind::propose, 20);
+    cluster.run(10ms);
+  }
+  EXPECT_GT(cluster.succeeded, 3900);
+
+  // Cut off, it can apply only what it has stored: 100 entries, and those that were in flight.
+  cluster.replicas.cut(cluster.leader(), hung, 8s);
+  cluster.run(8s);
+  EXPECT_LT(applied(hung), 200U);
+  cluster.run(10s);
+  EXPECT_EQ(applied(hung), applied(cluster.leader()));
+}
+
+// Adds replica 9 while the cluster applies 1,000 commands a second.
+net::Result add_under_load(Cluster& cluster, Replica& added) {
+  std::optional<net::Result> result;
+  cluster.replicas.submit(cluster.leader(), {Kind::add_member, added.id, added.url},
+                          [&](const net::Result& outcome) { result = outcome; });
+  while (!result) {
+    cluster.submit(cluster.leader(), Kind::propose, 10);
+    cluster.run(10ms);
+  }
+  return *result;
+}
+
+TEST_P(SlowMachines, AReplicaWithASlowRestoreJoinsAfterOne) {
+  Cluster cluster(0ms, seed(), 3, {}, 1500);
+  cluster.submit(cluster.leader(), Kind::propose, 5000);
+  cluster.run(2s);
+  Replica& added = cluster.replicas.join(9);
+  added.restore_time = 7s;
+  const Millis since = cluster.replicas.now();
+  const net::Result result = add_under_load(cluster, added);
+  EXPECT_TRUE(result) << result.error().message;
+  EXPECT_EQ(added.restores, 1);
+  EXPECT_GT(cluster.replicas.now() - since, 7s) << "it gets its vote only after the restore";
+  EXPECT_LT(cluster.replicas.now() - since, 7s + election_timeout);
+  EXPECT_EQ(cluster.rejected + cluster.unknown, 0);
+}
+
+TEST_P(SlowMachines, AReplicaWithSlowSyncsJoinsAtTheFirstTry) {
+  Cluster cluster(0ms, seed(), 3, {}, 5000);
+  cluster.padding = 1 << 20;
+  for (int i = 0; i < 10; ++i) EXPECT_LE(time_until_a_write(cluster, cluster.leader()), 200ms);
+  cluster.padding = 0;
+  cluster.submit(cluster.leader(), Kind::propose, 2000);
+  cluster.run(2s);
+  Replica& added = cluster.replicas.join(9);
+  added.slow_disk_latency = 10ms;
+  added.slow_disk_until = forever;
+  const Millis since = cluster.replicas.now();
+  const net::Result result = add_under_load(cluster, added);
+  EXPECT_LT(cluster.replicas.now() - since, election_timeout) << "a sync per chunk takes 1.6 s";
+  EXPECT_TRUE(result) << result.error().message;
+  EXPECT_EQ(added.restores, 1);
+  EXPECT_EQ(cluster.rejected + cluster.unknown, 0);
+}
+
+TEST(Snapshots, StayInProportionToTheCommands) {
+  Cluster cluster(0ms, 1, 1, {}, 100);
+  Replica& alone = cluster.leader();
+  cluster.padding = 100'000;
+  for (int i = 0; i < 200; ++i) time_until_a_write(cluster, alone);
+  cluster.padding = 0;
+  cluster.run(1s);
+  const int before = alone.snapshots;
+  cluster.submit(alone, Kind::propose, 20'000);  // less than a twentieth of the state
+  cluster.run(2s);
+  EXPECT_GE(before, 1);
+  EXPECT_LE(alone.snapshots - before, 1);
+  EXPECT_EQ(cluster.rejected + cluster.unknown, 0);
+}
+
+TEST_P(SlowMachines, ReplicasTakeTheirSnapshotsAtDifferentEntries) {
+  Cluster cluster(0ms, seed(), members(), {}, 1000);
+  int together = 0;
+  std::vector<int> counts(members());
+  for (int step = 0; step < 1200; ++step) {
+    cluster.submit(cluster.leader(), Kind::propose, 10);
+    cluster.run(10ms);
+    unsigned now = 0;
+    for (const Replica* const replica : all_of(cluster)) {
+      now += std::exchange(counts[replica->id - 1], replica->snapshots) != replica->snapshots;
+    }
+    together += 2 * now > members();
+  }
+  EXPECT_GE(counts[0], 8);
+  EXPECT_LE(together, 1);
+}
+
+}  // namespace
+}  // namespace raft::replica_sim::loaded
