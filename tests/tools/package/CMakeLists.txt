@@ -59,6 +59,11 @@ if(TARGET raft-net)
   set_target_properties(counter PROPERTIES AREAS default)
 endif()
 
+# The manual's example of a state machine that streams its snapshots.
+test_program(dictionary-tests raft-core dictionary_test.cpp)
+target_include_directories(dictionary-tests PRIVATE ${PROJECT_SOURCE_DIR}/examples)
+add_test(NAME package.dictionary COMMAND dictionary-tests --gtest_brief=1)
+
 # The Debian packages, unpacked without root privileges. tests/tools/portability/packages.sh installs them.
 missing_program(missing dpkg-shlibdeps patchelf)
 if(NOT TARGET raftd OR NOT ESBUILD)
