@@ -57,7 +57,8 @@ class Pages(unittest.TestCase):
 
     def test_a_folder_is_labelled_as_internals_and_not_as_a_chapter(self):
         for folder in arguments("headers"):
-            _, notice, summary, *_ = PAGES[Path(folder).name].split("\n\n")
+            page, = (text for text in PAGES.values() if f"<!-- headers {folder} -->" in text)
+            _, notice, summary, *_ = page.split("\n\n")
             self.assertIn("the library's internals", notice, folder)
             self.assertNotRegex(summary, r"^Chapter", folder)
 

@@ -210,8 +210,8 @@ inBook("a public header's line leads to its declarations", 'docs/reference/net.h
     assert.deepEqual(names.slice(0, 3), ['Replica', 'Callback', 'start']);
   });
 
-inBook("an internal header's line links to its source", 'docs/reference/net.html',
-  { hash: '#raft-net-dialer-h' }, async (page) => {
+inBook("an internal header's line links to its source", 'docs/reference/transport.html',
+  { hash: '#raft-transport-dialer-h' }, async (page) => {
     const link = await page.locator('li:target a').getAttribute('href');
     assert.match(readFileSync(join(book, 'docs/reference', link), 'utf8'), /class Dialer /);
   });
