@@ -4,6 +4,7 @@
 /// one are those of coordination/forwarding.h, which raftd uses too.
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 
 #include "raft/coordination/duplicate_filter.h"
