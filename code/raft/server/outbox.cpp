@@ -1,5 +1,6 @@
 #include "raft/server/outbox.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace raft {
@@ -27,6 +28,12 @@ void Outbox::add_step(Effects& effects, Barrier barrier, bool leads, const Log& 
   for (Message& message : effects.messages) {
     if (may_send_early && needs_only_term(message, leads)) {
       early_.push_back(std::move(message));
+    } else if (message.is<InstallSnapshotReply>()) {
+      // The leader sends more chunks when it gets this reply, so holding it until the write has
+      // completed paces the transfer by our disk. A second copy tells the leader that a chunk is
+      // missing. More would only pile up while the disk is stuck.
+      const auto copies = std::ranges::count(chunk_replies_, message, &ChunkReply::message);
+      if (copies < 2) chunk_replies_.push_back({barrier, std::move(message)});
     } else {
       add(std::move(message), barrier.save);
     }
@@ -37,9 +44,15 @@ void Outbox::add_step(Effects& effects, Barrier barrier, bool leads, const Log& 
 
 void Outbox::add(Item item, std::uint64_t save) { waiting_.push_back({save, std::move(item)}); }
 
-std::optional<Outbox::Item> Outbox::next(const storage::WriteAheadLog& wal, std::uint64_t) {
+std::optional<Outbox::Item> Outbox::next(const storage::WriteAheadLog& wal,
+                                         std::uint64_t chunk_written) {
   if (!early_.empty()) return pop(early_);
   if (!wal.ready()) return std::nullopt;
+  if (!chunk_replies_.empty()) {
+    const Barrier& barrier = chunk_replies_.front().barrier;
+    const bool is_due = barrier.save <= wal.durable() && barrier.chunk_write <= chunk_written;
+    if (is_due) return pop(chunk_replies_).message;
+  }
   if (!waiting_.empty() && waiting_.front().save <= wal.durable()) return pop(waiting_).item;
   return std::nullopt;
 }

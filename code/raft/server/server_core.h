@@ -154,7 +154,7 @@ class ServerCore {
       index = index.next();
       snapshots_.count_applied(index, entry_bytes(entry));
     }
-    applied_ = std::max(applied_, last);
+    applied_ = last;
     if (!stopped()) release_reads(out);
   }
 
@@ -300,10 +300,7 @@ class ServerCore {
   }
   void release(SnapshotPiece chunk, CoreOutputs& out) {
     // The last chunk has waited for its step's save, which was queued behind the file.
-    if (chunk.last()) {
-      durable_snapshot_ = chunk.snapshot.last.index;
-      release(durable_snapshot_, out);
-    }
+    if (chunk.last()) applicable_ = durable_snapshot_ = chunk.snapshot.last.index;
     out.restore.push_back(std::move(chunk));
   }
   void release(LogIndex committed, CoreOutputs&) { applicable_ = std::max(applicable_, committed); }

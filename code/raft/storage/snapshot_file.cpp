@@ -113,7 +113,6 @@ void SnapshotWriter::begin(std::vector<DiskWork>& out) const {
   out.push_back(Create{.file = aside_, .size = header_size(snapshot) + in_sectors(snapshot.size)});
 }
 
-// A sync for each piece, so that none of them takes long and keeps the log waiting.
 void SnapshotWriter::add(std::string_view piece, std::vector<DiskWork>& out) {
   if (grows_) header_.snapshot.size += piece.size();
   ensure(piece.size() <= header_.snapshot.size - written_, "no more than the snapshot's state");
@@ -121,7 +120,8 @@ void SnapshotWriter::add(std::string_view piece, std::vector<DiskWork>& out) {
   out.push_back(Write{.file = aside_,
                       .offset = header_size(header_.snapshot) + written_,
                       .bytes = std::string(piece)});
-  out.push_back(Sync{aside_});
+  const bool needs_sync = written_ % bytes_per_sync + piece.size() >= bytes_per_sync;
+  if (needs_sync) out.push_back(Sync{aside_});
   written_ += piece.size();
   checksum_ = crc32c(piece, checksum_);
 }

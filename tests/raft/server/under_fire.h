@@ -8,6 +8,7 @@
 #include <string>
 #include <variant>
 
+#include "raft/node/retransmit_timer.h"
 #include "raft/server/cluster.h"
 
 namespace raft {
@@ -53,8 +54,8 @@ class UnderFire : public Cluster {
       handle(ServerId{id}, ElectionTimeout{});
       settle();
       if (leader() != ServerId{id}) continue;
-      // What was lost of a snapshot goes again with a heartbeat, when the one before had no answer.
-      for (int i = 0; i < 3; ++i) {
+      // A snapshot's lost chunks are sent again after a timeout, which may have backed off.
+      for (std::uint32_t i = 0; i <= RetransmitTimer::max_timeout; ++i) {
         handle(ServerId{id}, HeartbeatTimeout{});
         settle();
       }
