@@ -20,7 +20,7 @@ do_bench() {
       ;;
     library)
       require_packages "${BUILD_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${LIBRARY_BENCH_PACKAGES[@]}"
-      build_targets "building" build bench-net-replica bench-libraft-replica
+      build_targets "building" build bench-net-replica bench-libraft-replica bench-floor
       cd "$CALLER_DIR" || exit
       exec_program "$PYTHON" -B "$CHECKOUT/tests/bench/library/compare.py" "${@:2}"
       ;;

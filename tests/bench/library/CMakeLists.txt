@@ -1,4 +1,4 @@
-# `./learn bench library`: the same replica with raft::net and with Debian's libraft.
+# `./learn bench library`: the same replica with raft::net and with Debian's libraft, and without Raft.
 find_path(LIBRAFT_HEADERS raft/uv.h)
 find_library(LIBRAFT raft)
 find_library(LIBUV uv)
@@ -10,7 +10,9 @@ if(TARGET raft-net AND LIBRAFT_HEADERS AND LIBRAFT AND LIBUV)
   add_executable(bench-libraft-replica EXCLUDE_FROM_ALL libraft_replica.cpp)
   target_include_directories(bench-libraft-replica SYSTEM PRIVATE ${LIBRAFT_HEADERS})
   target_link_libraries(bench-libraft-replica PRIVATE ${LIBRAFT} ${LIBUV})
-  set_target_properties(bench-net-replica bench-libraft-replica PROPERTIES AREAS bench)
+  add_executable(bench-floor EXCLUDE_FROM_ALL floor.cpp)
+  target_link_libraries(bench-floor PRIVATE Threads::Threads)
+  set_target_properties(bench-net-replica bench-libraft-replica bench-floor PROPERTIES AREAS bench)
 endif()
 add_test_unless("${reason}" bench.library ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/compare_test.py
   ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} -v AREAS bench)

@@ -1,12 +1,14 @@
-"""Compares the write throughput of raft::net and Debian's libraft.
+"""Compares the write throughput of raft::net, Debian's libraft, and the floor: the same syncs and
+messages without Raft.
 
-Each library runs as three processes on loopback, which sync their logs to disk. A client in the
-leader's process keeps a fixed number of 256-byte commands in flight. Each round measures both
-libraries, in alternating order, so that a slow period of the machine affects them alike.
+Each program runs as three processes on loopback, which sync their logs to disk. A client in the
+leader's process keeps a fixed number of 256-byte commands in flight. Each round measures every
+program, in alternating order, so that a slow period of the machine affects them alike.
 """
 
 import argparse
 import contextlib
+import os
 import select
 import signal
 import socket
@@ -18,14 +20,16 @@ import time
 from pathlib import Path
 
 BUILD = Path(__file__).resolve().parents[3] / "build"
-PROGRAMS = ("bench-net-replica", "bench-libraft-replica")  # workload.h has their interface
+# workload.h has their interface.
+PROGRAMS = {"raft::net": "bench-net-replica", "libraft": "bench-libraft-replica",
+            "floor": "bench-floor"}
 TIMEOUT = 60  # seconds
 WARM_UP = 0.2  # seconds
 HEADING = """\
-Commands per second, and raft::net's rate divided by libraft's in the same round.
+Commands per second, and that rate divided by libraft's in the same round.
 Each figure is the median of the rounds.
 
-in flight  raft::net    libraft  ratio  lowest  highest"""
+in flight  commands/s  ratio  lowest  highest  program"""
 
 
 class Cluster:
@@ -78,25 +82,27 @@ def reserve_address(cleanup: contextlib.ExitStack) -> str:
     return f"127.0.0.1:{reserved.getsockname()[1]}"
 
 
-def measure_rounds(options: argparse.Namespace, in_flight: int) -> list[list[float]]:
+def measure_rounds(options: argparse.Namespace, in_flight: int) -> dict[str, list[float]]:
     """Returns each program's rate in each round."""
+    programs = {name: options.programs / file for name, file in PROGRAMS.items()}
+    programs |= {str(path): path.absolute() for path in options.also}
     with contextlib.ExitStack() as cleanup:
-        rates: dict[Cluster, list[float]] = {
-            Cluster(options.programs / name, options.directory, cleanup): [] for name in PROGRAMS}
-        order = list(rates)
-        for cluster in order:
+        order = [(name, Cluster(path, options.directory, cleanup))
+                 for name, path in programs.items()]
+        for _, cluster in order:
             cluster.measure(in_flight, WARM_UP)
+        rates: dict[str, list[float]] = {name: [] for name in programs}
         for _ in range(options.rounds):
-            for cluster in order:
-                rates[cluster].append(cluster.measure(in_flight, options.seconds))
+            for name, cluster in order:
+                rates[name].append(cluster.measure(in_flight, options.seconds))
             order.reverse()
-        return list(rates.values())
+        return rates
 
 
-def format_row(in_flight: int, ours: list[float], theirs: list[float]) -> str:
-    ratios = [one / other for one, other in zip(ours, theirs, strict=True)]
-    return (f"{in_flight:9,}{statistics.median(ours):11,.0f}{statistics.median(theirs):11,.0f}"
-            f"{statistics.median(ratios):7.2f}{min(ratios):8.2f}{max(ratios):9.2f}")
+def format_row(in_flight: int, name: str, rates: list[float], baseline: list[float]) -> str:
+    ratios = [one / other for one, other in zip(rates, baseline, strict=True)]
+    return (f"{in_flight:9,}{statistics.median(rates):12,.0f}{statistics.median(ratios):7.2f}"
+            f"{min(ratios):8.2f}{max(ratios):9.2f}  {name}")
 
 
 def parse_options() -> argparse.Namespace:
@@ -108,6 +114,8 @@ def parse_options() -> argparse.Namespace:
                         help="duration of each measurement (default: 0.5)")
     parser.add_argument("--directory", type=Path, default=BUILD,
                         help="directory for the temporary logs, on a real disk (default: build)")
+    parser.add_argument("--also", type=Path, nargs="+", default=[], metavar="PROGRAM",
+                        help="other builds of bench-net-replica to measure in the same rounds")
     parser.add_argument("--programs", type=Path, default=BUILD / "bin", help=argparse.SUPPRESS)
     options = parser.parse_args()
     for flag, values, limit in (("--in-flight", options.in_flight, 100_000),
@@ -117,6 +125,11 @@ def parse_options() -> argparse.Namespace:
             parser.error(f"{flag} must be greater than 0 and at most {limit}")
     if not options.directory.is_dir():
         parser.error(f"--directory: {options.directory} is not a directory")
+    for path in options.also:
+        if not path.is_file() or not os.access(path, os.X_OK):
+            parser.error(f"--also: {path} is not an executable file")
+        if str(path) in PROGRAMS:
+            parser.error(f"--also: {path} is the name of another row; give its full path")
     return options
 
 
@@ -126,7 +139,9 @@ def main() -> None:
         signal.signal(number, lambda received, _: sys.exit(128 + received))
     print(HEADING, flush=True)
     for in_flight in options.in_flight:
-        print(format_row(in_flight, *measure_rounds(options, in_flight)), flush=True)
+        rates = measure_rounds(options, in_flight)
+        rows = [format_row(in_flight, name, rates[name], rates["libraft"]) for name in rates]
+        print(*rows, "", sep="\n", flush=True)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""`./learn bench library` measures both libraries and cleans up. No test depends on a speed.
+"""`./learn bench library` measures each program and cleans up. No test depends on a speed.
 
     compare_test.py DIRECTORY_OF_PROGRAMS
 """
@@ -43,22 +43,31 @@ class Compare(unittest.TestCase):
                     found.append(file.parent.name)
         return found
 
-    def test_a_short_run_prints_a_row_for_each_load(self):
-        output = self.finish(self.start("--rounds", "2", "--seconds", "0.05"), 0)
-        rows = [[float(word.replace(",", "")) for word in line.split()]
-                for line in output.removeprefix(compare.HEADING).strip().splitlines()]
-        self.assertEqual([row[0] for row in rows], [1, 16, 256, 4096])
-        for _, ours, theirs, ratio, lowest, highest in rows:
-            self.assertGreater(min(ours, theirs), 0)
-            self.assertTrue(lowest <= ratio <= highest, output)
+    def rows(self, *options):
+        output = self.finish(self.start("--rounds", "2", "--seconds", "0.05", *options), 0)
+        lines = output.removeprefix(compare.HEADING).splitlines()
+        rows = [line.replace(",", "").split(maxsplit=5) for line in lines if line]
+        for _, rate, ratio, lowest, highest, _ in rows:
+            self.assertGreater(float(rate), 0)
+            self.assertTrue(float(lowest) <= float(ratio) <= float(highest), output)
+        return [(int(row[0]), row[-1]) for row in rows]
+
+    def test_a_short_run_prints_a_row_for_each_load_and_program(self):
+        self.assertEqual(self.rows(), [(load, name) for load in (1, 16, 256, 4096)
+                                       for name in ("raft::net", "libraft", "floor")])
+
+    def test_another_build_gets_a_row_of_its_own(self):
+        other = str(PROGRAMS / "bench-net-replica")
+        self.assertEqual(self.rows("--in-flight", "2", "--also", other),
+                         [(2, name) for name in (*compare.PROGRAMS, other)])
 
     def test_the_ratio_is_the_median_of_the_rounds_ratios(self):
-        self.assertEqual(compare.format_row(16, [10, 20, 90], [20, 5, 30]).split(),
-                         ["16", "20", "20", "3.00", "0.50", "4.00"])
+        self.assertEqual(compare.format_row(16, "floor", [10, 20, 90], [20, 5, 30]).split(),
+                         ["16", "20", "3.00", "0.50", "4.00", "floor"])
 
     def test_an_interruption_leaves_nothing(self):
         process = self.start("--seconds", "30")
-        while len(self.replicas()) < 6:
+        while len(self.replicas()) < 3 * len(compare.PROGRAMS):
             self.assertIsNone(process.poll())
             time.sleep(0.05)
         time.sleep(0.5)  # until Popen has returned for the last replica
@@ -67,7 +76,7 @@ class Compare(unittest.TestCase):
 
     def test_a_replica_that_exits_is_reported_with_its_log(self):
         programs = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        for name in compare.PROGRAMS:
+        for name in compare.PROGRAMS.values():
             (programs / name).write_text("#!/bin/sh\necho no space left >&2\n", encoding="utf-8")
             (programs / name).chmod(0o755)
         self.assertIn("bench-net-replica exited. Its log ends with:\nno space left",
@@ -75,7 +84,7 @@ class Compare(unittest.TestCase):
 
     def test_bad_options_are_rejected(self):
         for flag, value in (("--rounds", "0"), ("--seconds", "nan"), ("--in-flight", "-1"),
-                            ("--directory", self.folder / "missing")):
+                            ("--directory", self.folder / "missing"), ("--also", self.folder)):
             self.assertIn(f"error: {flag}", self.finish(self.start(flag, value), 2))
 
 

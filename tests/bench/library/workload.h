@@ -1,6 +1,6 @@
 #pragma once
 /// @file
-/// The interface between compare.py and the two replica programs that it measures.
+/// The interface between compare.py and the replica programs that it measures.
 ///
 /// A replica starts as `PROGRAM ID DIRECTORY ADDRESS ADDRESS ADDRESS`, and exits at the end of its
 /// input. Each input line, `IN_FLIGHT SECONDS`, starts a Run.
