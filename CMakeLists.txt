@@ -11,6 +11,12 @@ include(code/tools/cmake/glob.cmake)
 include(code/tools/cmake/target_options.cmake)
 
 if(NOT PROJECT_IS_TOP_LEVEL)
+  # A unity build takes half as long. The variable is local, so the other project doesn't see it.
+  if(NOT DEFINED CMAKE_UNITY_BUILD)
+    set(CMAKE_UNITY_BUILD ON)
+  endif()
+  include(code/tools/cmake/unity_build.cmake)
+  collect_garbage_less_often()
   find_package(fmt QUIET)
   find_package(nlohmann_json QUIET)
   add_subdirectory(code)

@@ -2,13 +2,20 @@
 # that performs disk operations, which needs POSIX.
 raft_library(core FOLDERS core background node membership clients)
 
-piece_library(simulated-disk -O2)
-raft_library(server FOLDERS storage wire server coordination PIECES simulated-disk)
+# Only this project's programs need these sources in object files of their own. For another project,
+# raft::server compiles as one file, which is quicker.
+set(pieces "")
+if(PROJECT_IS_TOP_LEVEL)
+  set(pieces simulated-disk)
+  piece_library(simulated-disk -O2)
+  optimise_for_long_tests(raft-simulated-disk)
+  # The member simulation links its own copies of these.
+  compile_alone(coordination/admission.cpp coordination/change_queue.cpp coordination/forwarding.cpp
+    coordination/slow_links.cpp)
+endif()
+raft_library(server FOLDERS storage wire server coordination PIECES ${pieces})
 target_link_libraries(raft-server PUBLIC raft-core)
-# The member simulation links its own copies of these, so they must not share an object file.
-compile_alone(coordination/admission.cpp coordination/change_queue.cpp coordination/forwarding.cpp
-  coordination/slow_links.cpp)
-optimise_for_long_tests(raft-core raft-server raft-simulated-disk)
+optimise_for_long_tests(raft-core raft-server)
 
 include(net/net.cmake)
 if(PROJECT_IS_TOP_LEVEL AND RAFT_NET_ONLY AND NOT TARGET raft-net)

@@ -28,10 +28,9 @@ target_compile_definitions(raft-net PRIVATE BOOST_ASIO_HAS_STD_INVOKE_RESULT)
 target_compile_options(raft-net PRIVATE "SHELL:-include exception")
 
 optimise(-O2 raft-net)
-# A unity build compiles three files: the users of Asio, the Raft server, and the rest.
+# A unity build compiles two files: the transport, with Asio and OpenSSL, and the rest.
 set_target_properties(raft-net PROPERTIES UNITY_BUILD_MODE GROUP)
 get_target_property(net_sources raft-net SOURCES)
-set_source_files_properties(${net_sources} PROPERTIES UNITY_GROUP protocol)
-set_source_files_properties(transport/event_loop.cpp transport/socket.cpp PROPERTIES UNITY_GROUP asio)
-set_source_files_properties(replica/replica_changes.cpp replica/replica_core.cpp replica/replica_peers.cpp
-  replica/replica_requests.cpp PROPERTIES UNITY_GROUP core)
+set_source_files_properties(${net_sources} PROPERTIES UNITY_GROUP replica)
+list(FILTER net_sources INCLUDE REGEX "/transport/[^/]+$")
+set_source_files_properties(${net_sources} PROPERTIES UNITY_GROUP transport)

@@ -9,9 +9,7 @@ endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # With less optimisation, or with sanitizers, g++ takes an empty std::optional for a bug.
   add_compile_options(-Wno-maybe-uninitialized)
-  # g++ first collects its garbage at twice this size, in kB. With the default of 128 MB, it spends
-  # a tenth of its time scanning template instantiations that are still in use.
-  add_compile_options(--param=ggc-min-heapsize=500000)
+  collect_garbage_less_often()
 else()
   # clang 19 warns about a deprecated function inside libstdc++ 12's stable_sort and its kin.
   add_compile_options(-Wno-deprecated-declarations)

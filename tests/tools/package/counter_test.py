@@ -109,6 +109,16 @@ class Counter(unittest.TestCase):
                              [include])
         self.assertCountEqual(os.listdir(include), ["raft", "raft-book"])
 
+    def check_only_the_library_is_a_unity_build(self):
+        commands = json.loads((self.folder / "build/compile_commands.json").read_bytes())
+        for target in ("raft-core", "raft-server", "raft-net"):
+            folders = {Path(entry["file"]).parent.name for entry in commands
+                       if f"/{target}.dir/" in entry["output"]}
+            self.assertEqual(folders, {"Unity"}, target)
+        [counter] = [entry for entry in commands if "/counter.dir/" in entry["output"]]
+        self.assertEqual(Path(counter["file"]).name, "counter.cpp")
+        self.assertNotRegex(counter["command"], " (-W|--param)")
+
     def check_plugin(self):
         plugin = ctypes.CDLL(str(self.folder / "build/libplugin.so"))
         plugin.append_text.restype = ctypes.c_size_t
@@ -151,7 +161,8 @@ class Counter(unittest.TestCase):
         self.run_tool(*git, "add", ".")
         self.run_tool(*git, "commit", "--message=Sources")
         self.build("-DRAFT_GIT_URL=" + repository.as_uri(),
-                   "-DCMAKE_DISABLE_FIND_PACKAGE_fmt=ON")
+                   "-DCMAKE_DISABLE_FIND_PACKAGE_fmt=ON", "-DCMAKE_EXPORT_COMPILE_COMMANDS=ON")
+        self.check_only_the_library_is_a_unity_build()
         self.assertEqual(symbols.conflicts(self.folder / "build"), [])
         self.check_failover()
         self.check_plugin()
