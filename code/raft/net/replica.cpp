@@ -1,11 +1,14 @@
 #include "raft/net/replica.h"
 
+#include <unistd.h>
+
 #include <atomic>
 #include <cstdio>
 #include <exception>
 #include <future>
 #include <mutex>
 #include <new>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -45,6 +48,8 @@ class Replica::Impl {
   ReplicaThreads& threads() { return *threads_; }
   Result call(Request request);
   void stop();
+  // A forked child has a copy of the replica, but none of its threads.
+  bool is_inherited() const { return ::getpid() != process_; }
 
  private:
   std::expected<ReplicaCore, std::string> recover(const ReplicaCore::Settings& settings,
@@ -52,6 +57,7 @@ class Replica::Impl {
   void record_clean_stop();
 
   const ReplicaOptions options_;
+  const pid_t process_ = ::getpid();
   std::unique_ptr<RecordFiles> records_;  // holds the directory's lock
   std::atomic<bool> stopping_ = false;
   std::unique_ptr<storage::FileDisk> snapshots_;  // for the state machine's thread to read
@@ -119,6 +125,7 @@ Result Replica::Impl::call(Request request) {
 }
 
 void Replica::Impl::stop() {
+  if (is_inherited()) return;
   ensure(!threads_->is_own_thread(), "stop() from another thread than the replica's");
   std::call_once(stop_once_, [this] {
     stopping_ = true;
@@ -158,7 +165,10 @@ Replica::Replica(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 
 // Callbacks may still use impl_, and libc++ clears a unique_ptr before it destroys the object.
 Replica::~Replica() {
-  if (impl_) impl_->stop();
+  if (!impl_) return;
+  impl_->stop();
+  // The copy's locks may be held by threads that it does not have, so it cannot be destroyed.
+  if (impl_->is_inherited()) std::ignore = impl_.release();
 }
 
 Result Replica::propose(std::string command) {

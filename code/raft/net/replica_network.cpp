@@ -68,6 +68,7 @@ std::expected<Access, std::string> ReplicaNetwork::admit(const Inbound& inbound)
 }
 
 void ReplicaNetwork::tick() {
+  for (const ReplicaId peer : transport_.congested_peers()) core_.sending(peer);
   for (std::string& message : tls_.poll()) log_(std::move(message));
 }
 

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "raft/coordination/local_server.h"
+#include "raft/coordination/slow_links.h"
 #include "raft/node/raft.h"
 #include "raft/replica/replica_core.h"
 #include "raft/replica/replica_membership.h"
@@ -28,6 +29,7 @@ class LocalReplica final : public coordination::LocalServer {
   CoreOutputs server_out;  ///< until the end of the turn
   ReplicaCore::Outputs out;
   std::uint64_t now = 0;  ///< in ticks
+  coordination::SlowLinks links{settings.timing};
 
   const Raft& node() const { return server.node(); }
   ReplicaId id() const { return settings.log.owner.member; }
@@ -80,6 +82,7 @@ class LocalReplica final : public coordination::LocalServer {
   bool transferring() const override { return node().is_transferring(); }
   void transfer_leadership(ServerId to) override { server.handle(TransferLeadership{to}); }
   std::optional<ServerId> find_peer(ReplicaId replica) const override;
+  std::uint64_t leader_link_busy_at() const override { return links.busy_at(leader_); }
   // Replicas have no frame for this. Only a leader probes, and its heartbeats get replies.
   void ping(std::uint64_t /*round*/) override {}
 

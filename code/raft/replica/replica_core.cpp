@@ -188,6 +188,8 @@ bool ReplicaCore::receive(ReplicaId sender, std::string_view frame) {
     parts.leadership.receive(sender, *notice);
   } else if (const auto* const request = std::get_if<SnapshotRequest>(&*decoded)) {
     parts.fetcher.serve(sender, *request);
+  } else if (const auto* const offer = std::get_if<SnapshotOffer>(&*decoded)) {
+    parts.fetcher.receive(*offer);
   } else {
     parts.peers.receive(sender, std::get<MembersFrame>(*std::move(decoded)));
   }
@@ -202,7 +204,7 @@ bool ReplicaCore::Parts::receive(ReplicaId sender, std::string_view datagram) {
   Message& message = decoded->message;
   message.from_member = {sender};
   message.to_member = {replica.id()};
-  if (message.is<AppendEntries>() && backlog.full()) {
+  if (message.is<AppendEntries>() && backlog.full() && !fetcher.needs_entries()) {
     message.body = coordination::heartbeat_at(replica.node().log, replica.commit_index());
   }
   if (!peers.may_receive(message)) return true;
@@ -215,11 +217,21 @@ bool ReplicaCore::Parts::receive(ReplicaId sender, std::string_view datagram) {
     changes.note_reply(sender);
   }
   if (message.is<VerifyLeader>() || message.is<ReadIndex>()) note_read();
+  replica.links.received(message, replica.now);
   replica.step(sender, message);
   return true;
 }
 
-void ReplicaCore::receiving(ReplicaId /*sender*/) {}
+void ReplicaCore::receiving(ReplicaId sender) {
+  if (stopped()) return;
+  LocalReplica& replica = parts_->replica;
+  const auto repeated = replica.links.receiving(sender, replica.now);
+  if (repeated && parts_->peers.may_receive(*repeated)) replica.step(sender, *repeated);
+}
+
+void ReplicaCore::sending(ReplicaId receiver) {
+  parts_->replica.links.sending(receiver, parts_->replica.now);
+}
 
 std::expected<void, std::string> ReplicaCore::admit(const Peer& peer) {
   return parts_->peers.admit(peer);

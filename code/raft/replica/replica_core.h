@@ -115,6 +115,8 @@ class ReplicaCore {
   bool receive(ReplicaId sender, std::string_view frame);
   /// Part of a frame has arrived.
   void receiving(ReplicaId sender);
+  /// Call it on each tick while frames for this peer are waiting for the link.
+  void sending(ReplicaId receiver);
   void completed(const storage::DiskCompletion& completion);
   /// Returns the reason to send to a peer that is rejected. An accepted one may be a member that
   /// was added by an entry which this replica is still missing.

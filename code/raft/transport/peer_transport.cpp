@@ -270,9 +270,12 @@ bool PeerTransport::send_reliably(std::uint64_t peer, std::string_view frame) {
   return dialer != impl_->dialers_.end() && dialer->second->send_reliably(frame);
 }
 
-bool PeerTransport::congested(std::uint64_t peer) const {
-  const auto dialer = impl_->dialers_.find(peer);
-  return dialer != impl_->dialers_.end() && dialer->second->congested();
+std::vector<std::uint64_t> PeerTransport::congested_peers() const {
+  std::vector<std::uint64_t> peers;
+  for (const auto& [peer, dialer] : impl_->dialers_) {
+    if (dialer->congested()) peers.push_back(peer);
+  }
+  return peers;
 }
 
 bool PeerTransport::reply(ConnectionId connection, std::string_view head, std::string_view body) {

@@ -100,8 +100,8 @@ class PeerTransport {
   /// Like send(), but ignores the queue's limit, so the frame is lost only with its connection. The
   /// caller must bound these frames. If it throws std::bad_alloc, nothing is queued.
   bool send_reliably(std::uint64_t peer, std::string_view frame);
-  /// Whether frames for the peer are waiting because its link takes no more for now.
-  bool congested(std::uint64_t peer) const;
+  /// The peers for which frames are waiting, because their links take no more for now.
+  std::vector<std::uint64_t> congested_peers() const;
   /// Like send(), but on an inbound connection.
   bool reply(ConnectionId connection, std::string_view head, std::string_view body = {});
   /// Writes the queued frames, normally with one system call for each connection that has any.

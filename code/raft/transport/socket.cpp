@@ -112,6 +112,7 @@ struct Socket::Impl : std::enable_shared_from_this<Impl> {
   EventLoop& loop;
   tcp::socket socket;
   pid_t process = ::getpid();
+  std::shared_ptr<Impl> kept_in_child;  // so that it is never destroyed there
   bool closed = false;
   std::unique_ptr<Buffer> buffer;
   std::function<void(std::string_view)> on_data;
@@ -122,7 +123,12 @@ Socket::Socket(EventLoop& loop) : impl_(std::make_shared<Impl>(loop)) {}
 
 Socket::~Socket() {
   impl_->closed = true;
-  shut_down_and_close(impl_->socket, impl_->process);
+  if (::getpid() == impl_->process) {
+    shut_down_and_close(impl_->socket, impl_->process);
+  } else {
+    // Asio would remove an accepted socket from the epoll set, which the parent shares.
+    impl_->kept_in_child = impl_;
+  }
 }
 
 void Socket::connect(const Address& address, std::function<void(std::optional<std::string>)> done) {

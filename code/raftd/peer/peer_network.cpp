@@ -263,9 +263,7 @@ void PeerNetwork::send(member::Outputs& outputs) {
 }
 
 void PeerNetwork::tick() {
-  for (const member::AddressBook::Entry& peer : self_.book().members()) {
-    if (transport_.congested(peer.id)) self_.sending(peer.id);
-  }
+  for (const std::uint64_t peer : transport_.congested_peers()) self_.sending(peer);
   const auto now = std::chrono::steady_clock::now();
   if (metrics_ == nullptr || now < next_ping_) return;
   next_ping_ = now + std::chrono::seconds(1);

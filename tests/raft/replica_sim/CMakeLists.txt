@@ -6,7 +6,7 @@ endif()
 test_program(replica_sim-tests raft-member-simulation
   backlog_test.cpp campaign_test.cpp directory_mistakes.cpp directory_run.cpp directory_test.cpp
   lagging_test.cpp recovery_run.cpp recovery_test.cpp replica_run.cpp simulated_replicas.cpp
-  slow_machine_test.cpp)
+  slow_link_test.cpp slow_machine_test.cpp)
 target_link_libraries(replica_sim-tests PRIVATE raft-member-switchable raft-net raft-simulation)
 add_test(NAME replica_sim.short_campaign COMMAND replica_sim-tests)
 # This takes too long without optimization.

@@ -267,7 +267,7 @@ void SimulatedReplicas::update_connections(Replica& replica) {
     const std::uint64_t incarnation = up ? peer->incarnation : 0;
     const std::uint64_t before = std::exchange(replica.dialed[id], incarnation);
     if (before != 0 && before != incarnation) replica.core->disconnected(id);
-    if (up) replica.core->connected(id, coordination::starts_version);
+    if (up) replica.core->connected(id, peer->version);
   }
 }
 
@@ -297,7 +297,7 @@ void SimulatedReplicas::send(Replica& from, net::ReplicaId to_id, const std::str
     ++findings().coverage["messages without a route"];
     return;
   }
-  for (const Transit transit : draw_transits(1)) {
+  for (const Transit transit : draw_transits(1, frame.size())) {
     auto arrive = [this, &from, cluster = from.cluster, sent = announce(from, *to), to, frame] {
       if (to->cluster != cluster) return receive_foreign(from, *to, frame);
       if (!admit(from, sent, *to)) return;

@@ -41,6 +41,7 @@ struct Replica : Machine {
   net::ViewWriter views = {};
   std::vector<std::pair<net::Request, Callback>> unsubmitted = {};  ///< during a pause
   std::map<std::uint64_t, Callback> callbacks = {};                 ///< by call
+  std::uint32_t version = coordination::starts_version;  ///< of the protocol, as peers see it
   bool blocks = false;  ///< whether its callers use the blocking methods
   std::map<net::ReplicaId, std::uint64_t> dialed = {};  ///< the peer's incarnation, or 0
   std::uint64_t membership_timeout = 0;                 ///< in ticks, from its next start
@@ -108,6 +109,12 @@ class SimulatedReplicas final : public member_sim::Environment {
   std::expected<void, std::string> check_peer(Machine& from, const member_sim::Handshake& sent,
                                               Machine& to) override;
   void rejected_by(Machine& machine, const Machine& peer, const std::string& reason) override;
+  void receiving(Machine& machine, const Machine& from) override {
+    replica_of(machine).core->receiving(from.id);
+  }
+  void sending(Machine& machine, const Machine& to) override {
+    replica_of(machine).core->sending(to.id);
+  }
   void finish_call(Replica& replica, std::uint64_t call, const net::Result& result);
   void run_work(Replica& replica);
   void wait(Replica& replica, Millis delay, const std::function<void()>& then);
