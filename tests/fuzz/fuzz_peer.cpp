@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <variant>
 #include <vector>
 
@@ -93,12 +94,14 @@ void check_frame(std::string_view bytes) {
   check_announcements(bytes);
   check_raftd_frame(bytes);
   if (const auto frame = net::decode_replica_frame(bytes)) {
-    const auto encode = [](const auto& alternative) { return net::encode(alternative); };
-    // Release 0.8's backlog notice has no index, which decodes as 0.
-    using enum net::ResponseFrame::Outcome;
-    const bool lacks_index = bytes == encode(net::ResponseFrame{0, retry});
-    const std::string expected = lacks_index ? encode(net::BacklogNotice{}) : std::string(bytes);
-    ensure(std::visit(encode, *frame) == expected, "one encoding of a replica's frame");
+    const auto encode = []<class Frame>(const Frame& alternative) {
+      if constexpr (std::is_same_v<Frame, net::ForwardFrame>) {
+        return net::encode_forward(alternative.id, alternative.request);
+      } else {
+        return net::encode(alternative);
+      }
+    };
+    ensure(std::visit(encode, *frame) == bytes, "one encoding of a replica's frame");
   }
   if (const auto address = net::parse_address(bytes); address && !address->host.contains('[')) {
     ensure(net::parse_address(to_string(*address)) == address, "an address that survives printing");

@@ -1,5 +1,6 @@
 #include "raft/replica/membership_changes.h"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -28,8 +29,11 @@ class MembershipChanges::QueuedChange final : public coordination::ChangeRequest
   }
   // A new replica restores a snapshot much faster than it applies a long log.
   bool prepare() override {
-    const bool is_new = !replica_.configuration().voters.contains(slot_of(request_.member));
-    return !is_new || owner_.snapshots_.require(applied_);
+    if (replica_.configuration().voters.contains(slot_of(request_.member))) return true;
+    const std::uint64_t kept = replica_.settings.entries_kept;
+    const LogIndex needed{applied_.value - std::min(applied_.value, kept)};
+    owner_.snapshots_.require(needed);
+    return owner_.snapshots_.covers(needed);
   }
   void reject(coordination::ChangeError error) override {
     if (error == coordination::ChangeError::unhealthy) {

@@ -12,6 +12,7 @@ constexpr std::uint8_t forward_tag = 1;
 constexpr std::uint8_t response_tag = 2;
 constexpr std::uint8_t members_tag = 3;
 constexpr std::uint8_t snapshot_request_tag = 4;
+constexpr std::uint8_t snapshot_offer_tag = 5;
 
 std::optional<BacklogNotice> decode_notice(const ResponseFrame& frame) {
   using enum ResponseFrame::Outcome;
@@ -80,8 +81,17 @@ std::string encode(const SnapshotRequest& request) {
   std::string bytes;
   storage::Encoder out(bytes);
   out.u8(snapshot_request_tag);
-  out.u64(request.index.value);
+  out.u64(request.min_index.value);
+  out.u64(request.max_index.value);
   out.u64(request.offset);
+  return bytes;
+}
+
+std::string encode(const SnapshotOffer& offer) {
+  std::string bytes;
+  storage::Encoder out(bytes);
+  out.u8(snapshot_offer_tag);
+  out.u64(offer.index.value);
   return bytes;
 }
 
@@ -101,8 +111,12 @@ std::optional<ReplicaFrame> decode_replica_frame(std::string_view bytes) {
   }
   if (tag == members_tag) return decode_members(in.rest());
   if (tag == snapshot_request_tag) {
-    const SnapshotRequest request{{in.u64()}, in.u64()};
+    const SnapshotRequest request{{in.u64()}, {in.u64()}, in.u64()};
     if (!in.failed() && in.rest().empty()) return request;
+  }
+  if (tag == snapshot_offer_tag) {
+    const SnapshotOffer offer{{in.u64()}};
+    if (!in.failed() && in.rest().empty()) return offer;
   }
   return std::nullopt;
 }

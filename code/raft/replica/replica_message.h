@@ -6,7 +6,8 @@
 ///            | 1:u8 request:u64 kind:u8 member:u64 bytes:byte*  (a forwarded request)
 ///            | 2:u8 request:u64 outcome:u8 bytes:byte*          (the leader's response)
 ///            | 3:u8 roster                                      (core/roster.h; from version 3)
-///            | 4:u8 index:u64 offset:u64                        (a SnapshotRequest; likewise)
+///            | 4:u8 min_index:u64 max_index:u64 offset:u64      (a SnapshotRequest; likewise)
+///            | 5:u8 index:u64                                   (a SnapshotOffer; likewise)
 ///
 /// `request` is an AttemptTag, which the leader copies into its response.
 ///
@@ -28,7 +29,7 @@ using RequestId = std::uint64_t;
 
 /// From this version of the handshake on, a replica accepts a MembersFrame.
 inline constexpr std::uint32_t members_frame_version = 3;
-/// The same for a SnapshotRequest.
+/// The same for a SnapshotRequest and a SnapshotOffer.
 inline constexpr std::uint32_t snapshot_request_version = 3;
 
 struct Request {
@@ -87,16 +88,21 @@ struct MembersFrame {
   Members members = {};
 };
 
-/// Asks the leader for a chunk of its snapshot (replica/snapshot_fetcher.h). With an offset,
-/// `index` is the snapshot's last entry. Without one, or if that snapshot is gone, the leader sends
-/// the first chunk of its latest, provided that this ends after `index`.
+/// Asks the leader for a chunk of a snapshot that ends within a range of entries
+/// (replica/snapshot_fetcher.h). The chunk comes as an InstallSnapshot.
 struct SnapshotRequest {
-  LogIndex index = {};
+  LogIndex min_index = {};
+  LogIndex max_index = {};
   std::uint64_t offset = 0;
 };
 
+/// The leader's response if its snapshot ends after that range.
+struct SnapshotOffer {
+  LogIndex index = {};
+};
+
 using ReplicaFrame = std::variant<RaftFrame, ForwardFrame, ResponseFrame, BacklogNotice,
-                                  MembersFrame, SnapshotRequest>;
+                                  MembersFrame, SnapshotRequest, SnapshotOffer>;
 
 std::string encode(const RaftFrame& frame);
 /// Encodes a ForwardFrame, without first copying the request into one.
@@ -105,6 +111,7 @@ std::string encode(const ResponseFrame& frame);
 std::string encode(const BacklogNotice& notice);
 std::string encode(const MembersFrame& frame);
 std::string encode(const SnapshotRequest& request);
+std::string encode(const SnapshotOffer& offer);
 /// Accepts any bytes, and returns nothing if they are malformed. The result refers to `bytes`.
 std::optional<ReplicaFrame> decode_replica_frame(std::string_view bytes);
 

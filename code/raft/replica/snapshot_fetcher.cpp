@@ -1,6 +1,7 @@
 #include "raft/replica/snapshot_fetcher.h"
 
 #include <algorithm>
+#include <numeric>
 #include <string>
 
 #include "raft/core/checksum.h"
@@ -16,7 +17,7 @@ void SnapshotFetcher::poll() {
   const bool is_useful = transfer_ ? replica_.applied_index() < transfer_->snapshot.last.index
                                    : backlog_.needs_snapshot() && !server.writing_snapshot();
   if (!is_useful || replica_.leads()) return cancel();
-  // The leader does not reply until it has a snapshot that helps, and frames can be lost.
+  // The leader may first have to take a snapshot, and frames can be lost.
   const std::uint64_t since = std::max(asked_at_.value_or(0), replica_.leader_link_busy_at());
   const std::uint64_t timeout = std::uint64_t{2} * replica_.timing().heartbeat_interval;
   if (!asked_at_ || replica_.now - since >= timeout) ask();
@@ -24,17 +25,23 @@ void SnapshotFetcher::poll() {
 
 void SnapshotFetcher::ask() {
   if (!replica_.speaks(replica_.leader(), snapshot_request_version)) return;
-  const LogIndex known = std::max(replica_.applied_index(), replica_.node().snapshot.last.index);
-  replica_.send(replica_.leader(),
-                transfer_ ? SnapshotRequest{transfer_->snapshot.last.index, transfer_->received}
-                          : SnapshotRequest{known, 0});
+  if (transfer_) {
+    const LogIndex last = transfer_->snapshot.last.index;
+    replica_.send(replica_.leader(), SnapshotRequest{last, last, transfer_->received});
+  } else {
+    // A snapshot is worth fetching if it covers half of the backlog.
+    const LogIndex first = std::max(replica_.applied_index(), replica_.node().snapshot.last.index);
+    const LogIndex last = std::max(first.next(), replica_.server.applicable_index());
+    const LogIndex middle{std::midpoint(last.value, first.value)};
+    replica_.send(replica_.leader(), SnapshotRequest{middle, last, 0});
+  }
   asked_at_ = replica_.now;
 }
 
 bool SnapshotFetcher::receive(const InstallSnapshot& chunk) {
   const Snapshot& snapshot = *chunk.snapshot;
   if (!asked_at_ || snapshot.last.index > replica_.server.applicable_index()) return false;
-  // The leader has changed, or has taken a newer snapshot.
+  // Another leader may have other bytes for the same state.
   if (transfer_ && transfer_->snapshot != snapshot) cancel();
   if (!transfer_ && (chunk.offset != 0 || !begin(snapshot))) return false;
   const std::string& bytes = *chunk.piece;
@@ -46,6 +53,13 @@ bool SnapshotFetcher::receive(const InstallSnapshot& chunk) {
   transfer_->checksum = crc32c(bytes, transfer_->checksum);
   asked_at_.reset();
   return true;
+}
+
+void SnapshotFetcher::receive(const SnapshotOffer& offer) {
+  if (!asked_at_) return;
+  cancel();
+  offered_ = offer.index;
+  if (offered_ > replica_.server.applicable_index()) asked_at_ = replica_.now;
 }
 
 bool SnapshotFetcher::begin(const Snapshot& snapshot) {
@@ -73,12 +87,16 @@ void SnapshotFetcher::cancel() {
 
 void SnapshotFetcher::serve(ReplicaId follower, const SnapshotRequest& request) {
   const Snapshot& latest = replica_.server.latest_snapshot();
-  const bool continues = request.offset > 0 && request.index == latest.last.index;
-  if (!replica_.leads() || (!continues && latest.last.index <= request.index)) return;
-  const std::uint64_t offset = continues ? request.offset : 0;
+  if (!replica_.leads()) return;
+  if (latest.last.index < request.min_index) {
+    return taker_.require(std::min(request.min_index, replica_.commit_index()));
+  }
+  if (latest.last.index > request.max_index) {
+    return replica_.send(follower, SnapshotOffer{latest.last.index});
+  }
   const std::uint64_t size = replica_.settings.pacing.chunk_bytes;
-  replica_.server.send_snapshot_chunk({follower}, slot_of(follower), offset, size);
-  if (offset + size < latest.size) taker_.postpone();
+  replica_.server.send_snapshot_chunk({follower}, slot_of(follower), request.offset, size);
+  if (request.offset + size < latest.size) taker_.postpone();
 }
 
 }  // namespace raft::net

@@ -30,6 +30,10 @@ class SnapshotFetcher {
   void poll();
   /// Returns whether the chunk was one that this follower had asked for.
   bool receive(const InstallSnapshot& chunk);
+  void receive(const SnapshotOffer& offer);
+  /// Whether the follower must commit more entries before it can use its leader's snapshot. It must
+  /// store those even if its backlog is full, or it could never make room.
+  bool needs_entries() const { return replica_.commit_index() < offered_; }
   /// The leader's side.
   void serve(ReplicaId follower, const SnapshotRequest& request);
 
@@ -50,6 +54,7 @@ class SnapshotFetcher {
   SnapshotTaker& taker_;
   std::optional<Transfer> transfer_;
   std::optional<std::uint64_t> asked_at_;  // the tick of the request that has no reply yet
+  LogIndex offered_;
 };
 
 }  // namespace raft::net

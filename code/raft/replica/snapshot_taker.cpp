@@ -19,7 +19,7 @@ void SnapshotTaker::draw_share() { share_ = static_cast<double>(random_.between(
 bool SnapshotTaker::is_due() const {
   const auto& server = replica_.server;
   if (has_view_ || server.writing_snapshot()) return false;
-  const bool is_needed = server.snapshot_corrupt() || !covers(required_) || log_is_large();
+  const bool is_needed = server.snapshot_corrupt() || is_required() || log_is_large();
   return is_needed && server.can_snapshot(server.applied_index());
 }
 
@@ -48,14 +48,14 @@ bool SnapshotTaker::log_is_large() const {
          at_least(bytes + small_state_bytes, share_, latest.size);
 }
 
-bool SnapshotTaker::covers(LogIndex index) const {
-  return replica_.node().snapshot.last.index.after(replica_.settings.entries_kept) >= index;
+bool SnapshotTaker::is_required() const {
+  return !covers(required_) && replica_.applied_index() >= required_ &&
+         replica_.now >= postponed_until_;
 }
 
-bool SnapshotTaker::require(LogIndex index) {
-  if (replica_.settings.entries_per_snapshot == 0) return true;
-  required_ = std::max(required_, index);
-  return covers(index);
+bool SnapshotTaker::covers(LogIndex index) const {
+  return replica_.settings.entries_per_snapshot == 0 ||
+         replica_.node().snapshot.last.index >= index;
 }
 
 void SnapshotTaker::postpone() {

@@ -2,6 +2,7 @@
 /// @file
 /// Decides when a replica takes a snapshot, and passes the bytes of the view to the file.
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -20,9 +21,10 @@ class SnapshotTaker {
 
   /// Whether to ask the state machine for a view now.
   bool is_due() const;
-  /// Makes a snapshot due until one covers the log up to about `index`. Returns whether one does,
-  /// or snapshots are turned off.
-  bool require(LogIndex index);
+  /// Makes a snapshot due once that entry is applied, unless covers() holds by then.
+  void require(LogIndex index) { required_ = std::max(required_, index); }
+  /// Whether the latest snapshot has that entry, or snapshots are turned off.
+  bool covers(LogIndex index) const;
   /// A follower is fetching the latest snapshot, so a new one should wait for a while.
   void postpone();
 
@@ -39,7 +41,7 @@ class SnapshotTaker {
 
  private:
   bool log_is_large() const;
-  bool covers(LogIndex index) const;
+  bool is_required() const;
   void draw_share();
 
   LocalReplica& replica_;

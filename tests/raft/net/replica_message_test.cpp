@@ -1,5 +1,5 @@
 /// @file
-/// The bytes of a follower's backlog notice, and of a report of the members.
+/// The bytes of the frames that are not Raft's.
 
 #include "raft/replica/replica_message.h"
 
@@ -44,6 +44,20 @@ TEST(AMembersFrame, survives_encoding) {
   const std::string bytes = encode(MembersFrame{members});
   EXPECT_EQ(std::get<MembersFrame>(decode_replica_frame(bytes).value()).members, members);
   EXPECT_FALSE(decode_replica_frame(bytes.substr(0, bytes.size() - 1)));
+}
+
+TEST(TheFramesForFetchingASnapshot, survive_encoding_and_have_a_fixed_length) {
+  const std::string request = encode(SnapshotRequest{{1}, {2}, 3});
+  const auto decoded = std::get<SnapshotRequest>(decode_replica_frame(request).value());
+  EXPECT_EQ(decoded.min_index.value, 1U);
+  EXPECT_EQ(decoded.max_index.value, 2U);
+  EXPECT_EQ(decoded.offset, 3U);
+  const std::string offer = encode(SnapshotOffer{{4}});
+  EXPECT_EQ(std::get<SnapshotOffer>(decode_replica_frame(offer).value()).index.value, 4U);
+  for (const std::string& bytes : {request, offer}) {
+    EXPECT_FALSE(decode_replica_frame(bytes.substr(0, bytes.size() - 1)));
+    EXPECT_FALSE(decode_replica_frame(bytes + "x"));
+  }
 }
 
 }  // namespace

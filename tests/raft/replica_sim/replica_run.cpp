@@ -52,6 +52,8 @@ class Run {
     cluster_.authenticates = plan.seed % 4 < 2;
     for (const Machine* const founder : cluster_.machines()) added_.insert(founder->id);
     cluster_.turn_ended = [this](Replica& replica, const net::Members& before) {
+      replica.blocks = replica.id % 2 == 0;
+      replica.snapshot_time = replica.restore_time = 10 * replica.max_call_time;
       if (replica.members() != before) members_changed(replica, before);
     };
   }

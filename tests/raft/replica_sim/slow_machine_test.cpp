@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/core/random.h"
 #include "raft/replica_sim/loaded_cluster.h"
 #include "raft/replica_sim/seeds.h"
 
@@ -139,8 +140,25 @@ TEST_P(SlowMachines, WritesResumeWhenTheMajorityNeedsASlowOrHungFollower) {
   }
 }
 
-TEST(AMachineThatHangs, StoresNoMoreThanItsLimitWithoutASnapshotToSkipTo) {
+// It has stopped storing entries, so the leader's snapshot is ahead of its log when it is needed.
+TEST_P(SlowMachines, WritesResumeWhenTheMajorityNeedsAFollowerThatIsFull) {
+  Cluster cluster(0ms, seed(), 3, {.max_backlog_bytes = 8000, .chunk_bytes = 1000}, 100);
+  Replica& leader = cluster.leader();
+  Replica& hung = cluster.follower();
+  leader.version = coordination::numbers_version;
+  cluster.replicas.slow_jobs(hung, forever);
+  for (int step = 0; step < 90; ++step) {
+    cluster.submit(leader, Kind::propose, 10);
+    cluster.run(10ms);
+  }
+  leader.version = coordination::starts_version;
+  cluster.replicas.crash(cluster.follower(2), false);
+  EXPECT_LE(time_until_a_write(cluster, leader), election_timeout);
+}
+
+TEST(AMachineThatHangs, StoresNoMoreThanItsLimitIfItsLeaderIsTooOldToSendASnapshot) {
   Cluster cluster(0ms, 1, 3, {.max_backlog_bytes = 4000}, 1'000'000);
+  cluster.leader().version = coordination::numbers_version;
   Replica& hung = cluster.follower();
   cluster.replicas.slow_jobs(hung, 6s);
   for (int step = 0; step < 200; ++step) {
@@ -155,6 +173,37 @@ TEST(AMachineThatHangs, StoresNoMoreThanItsLimitWithoutASnapshotToSkipTo) {
   EXPECT_LT(applied(hung), 200U);
   cluster.run(10s);
   EXPECT_EQ(applied(hung), applied(cluster.leader()));
+}
+
+// The campaign has too few commands for a large backlog, so this mixes one with the other faults.
+TEST_P(SlowMachines, SkipToSnapshotsSafelyDespiteOtherFaults) {
+  Cluster cluster(0ms, seed(), members(), {.max_backlog_bytes = 8000, .chunk_bytes = 3000}, 100);
+  const std::vector<Replica*> all = all_of(cluster);
+  Random random(seed());
+  const auto any = [&]() -> Replica& { return *all[random.between(0, all.size() - 1)]; };
+  const auto up_to = [&](std::uint64_t most) { return Millis(random.between(0, most)); };
+  for (int second = 0; second < 30; ++second) {
+    cluster.replicas.slow_jobs(any(), up_to(5000));
+    any().restore_time = up_to(2000);
+    any().snapshot_time = up_to(500);
+    Replica& victim = any();
+    const std::uint64_t fault = random.between(0, 7);
+    if (fault <= 1) cluster.replicas.crash(victim, fault == 1);
+    if (fault == 2) cluster.replicas.cut(victim, any(), up_to(3000));
+    if (fault == 3) cluster.replicas.degrade({10, 10, 10, 500ms}, up_to(2000));
+    if (fault == 4) cluster.replicas.slow_disk(victim, 50ms, up_to(2000));
+    cluster.replicas.start(victim);
+    for (int step = 0; step < 50; ++step) {
+      cluster.submit(any(), Kind::propose, 5);
+      cluster.run(20ms);
+    }
+  }
+  cluster.run(20s);
+  const auto has_skipped = [](const Replica* one) { return has_logged(*one, "skipping to the"); };
+  EXPECT_TRUE(std::ranges::any_of(all, has_skipped));
+  EXPECT_GE(std::ssize(cluster.replicas.log()), cluster.succeeded);
+  EXPECT_LE(std::ssize(cluster.replicas.log()), cluster.succeeded + cluster.unknown);
+  for (const Replica* const replica : all) EXPECT_EQ(applied(*replica), applied(cluster.leader()));
 }
 
 // Adds replica 9 while the cluster applies 1,000 commands a second.
