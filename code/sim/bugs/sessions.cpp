@@ -46,7 +46,7 @@ std::vector<Bug> bugs_of_sessions() {
                    "applies a delayed older command again.",
            .origin = "Dissertation section 6.3: the state machine tracks the latest serial number",
            .breaks = {"Snapshot Safety"},
-           .seeds = 18}),
+           .seeds = 112}),
       of_sessions<KeepsNextNumber>(
           {.name = "keeps-next-number",
            .parts = {"KeepsNextNumber"},

@@ -235,7 +235,7 @@ std::vector<Bug> bugs_of_storage() {
                                    "corruption after later writes.",
                            .origin = "pmcfadin/cqlite#1390",
                            .breaks = {"Stable Storage"},
-                           .seeds = 600}),
+                           .seeds = 606}),
       habit<CutAtDamage>({.name = "cut-at-damage",
                           .parts = {"CutAtDamage"},
                           .does = "Recovery truncates the WAL at the first corrupt batch, and "
