@@ -136,7 +136,7 @@ std::optional<Snapshot> SnapshotFiles::completed(const storage::DiskCompletion& 
   if (!writing_ || completion.number != writing_->awaited) return std::nullopt;
   writing_->awaited = 0;
   if (!writing_->finishing) return std::nullopt;
-  const Snapshot written = writing_->file.snapshot();
+  Snapshot written = writing_->file.snapshot();
   const bool overwrote = writing_->overwrites;
   writing_.reset();
   if (written.last.index < latest_.last.index) {
