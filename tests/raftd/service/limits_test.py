@@ -7,8 +7,11 @@ it took at the most.
 
 import contextlib
 import gzip
+import json
 import os
 import re
+import resource
+import select
 import socket
 import struct
 import sys
@@ -227,6 +230,27 @@ class Memory(unittest.TestCase):
         # The backlog limit admits 25,000 calls, which take about 450 MiB.
         self.cancel_until_closed(lambda _: time.sleep(0.01))
         self.serves_within(700)
+
+
+class OpenFiles(unittest.TestCase):
+    @unittest.skipUnless(hasattr(resource, "prlimit"), "only Linux can limit another process")
+    def test_a_brief_lack_is_survived(self):
+        (member,) = begun_for(self, RAFTD, "--snapshot-count", "5", size=1).members
+        connection = self.enterContext(contextlib.closing(member.connection()))
+        connection.request("POST", "/v3/kv/put", json.dumps({"key": b64("before")}))
+        connection.getresponse().read()
+
+        limits = resource.prlimit(member.process.pid, resource.RLIMIT_NOFILE)
+        resource.prlimit(member.process.pid, resource.RLIMIT_NOFILE, (3, limits[1]))
+        # One of these starts a snapshot, which needs a new file. The next one waits behind it.
+        while "too many open files" not in member.log():
+            connection.request("POST", "/v3/kv/put", json.dumps({"key": b64("during")}))
+            if select.select([connection.sock], [], [], 1)[0]:
+                connection.getresponse().read()
+            else:
+                member.wait_until_it_says("too many open files")
+        resource.prlimit(member.process.pid, resource.RLIMIT_NOFILE, limits)
+        member.call("/v3/kv/put", key=b64("after"))
 
 
 if __name__ == "__main__":
