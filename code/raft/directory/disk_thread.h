@@ -36,9 +36,6 @@ class DiskThread {
   ~DiskThread();
 
   void ask(storage::DiskOperations operations);
-  /// Performs the operations on the caller's thread. All that was asked for must have ended, and
-  /// nothing more may be asked for until this returns.
-  std::vector<storage::DiskCompletion> perform(const storage::DiskOperations& asked);
 
  private:
   void work();
@@ -46,6 +43,7 @@ class DiskThread {
   void perform_and_report(const storage::DiskOperations& asked);
   bool keep_waiting();
   bool stopping();
+  std::vector<storage::DiskCompletion> perform(const storage::DiskOperations& asked);
   storage::DiskCompletion perform_one(const storage::DiskOperation& operation);
 
   storage::FileDisk disk_;

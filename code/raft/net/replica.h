@@ -19,10 +19,10 @@ namespace raft::net {
 /// request waits for an election until its deadline.
 class Replica {
  public:
-  /// Called exactly once. It normally runs on one of the replica's threads, and then never beside
-  /// the state machine or another such callback, so it delays them and waits for them. It must not
-  /// block or call stop(), and an exception stops the replica. It runs on the caller's thread after
-  /// stop(), or while 131,072 requests and their callbacks are already waiting.
+  /// Called exactly once, normally on the state machine's thread, so it delays the machine's calls
+  /// and waits for them. It must not block or call stop(), and an exception stops the replica. It
+  /// runs on the caller's thread after stop(), or while 131,072 requests and their callbacks are
+  /// already waiting.
   using Callback = MoveOnlyFunction<void(Result)>;
 
   /// Recovers from the directory and starts the replica's threads, without waiting for a leader.

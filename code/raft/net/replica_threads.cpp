@@ -4,7 +4,6 @@
 #include <exception>
 #include <new>
 #include <utility>
-#include <variant>
 
 #include "raft/net/replica_options.h"
 #include "raft/transport/unlocked.h"
@@ -15,10 +14,6 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr const char* replica_stopped = "the replica has stopped";
-
-// Beyond these, waking the disk thread costs little in comparison, and frees the main thread.
-constexpr std::chrono::nanoseconds max_fast_sync = 1ms;
-constexpr std::size_t max_small_write_bytes = std::size_t{32} << 10;
 
 thread_local const ReplicaThreads* owner_of_this_thread = nullptr;
 thread_local bool is_in_batch = false;
@@ -32,12 +27,6 @@ class Raised {
  private:
   bool& flag_;
 };
-
-bool is_small_write(const storage::DiskOperation& operation) {
-  const auto* const write = std::get_if<storage::Write>(&operation.work);
-  return write != nullptr ? write->bytes.size() <= max_small_write_bytes
-                          : std::holds_alternative<storage::Sync>(operation.work);
-}
 
 }  // namespace
 
@@ -65,7 +54,7 @@ std::expected<void, std::string> ReplicaThreads::start(Configuration initial, Re
   if (auto listening = network_->listen(ips); !listening) return listening;
   disk_.emplace(
       std::move(disk), [this](const auto& completions) { disk_finished(completions); },
-      [this](const std::string&, auto time) { disk_is_fast_ = time <= max_fast_sync; },
+      DiskThread::SyncObserver(),
       [this](std::string message) {
         const Lock log_lock(loop_.mutex());
         log(std::move(message));
@@ -116,7 +105,7 @@ void ReplicaThreads::guard(Lock& lock, const auto& action) {
 }
 
 void ReplicaThreads::abandon(const char* cause) try {
-  disk_failed_ = true;
+  disk_failed_ = true;  // operations may have been lost
   out_.disk.clear();
   out_.frames.clear();
   out_.responses.clear();
@@ -158,6 +147,7 @@ void ReplicaThreads::turn() {
   core_.proceed();
   // The frames go first, because a follower's write starts later than ours and is waited for too.
   network_->send(out_);
+  disk_->ask(std::exchange(out_.disk, {}));
   queue_.set_pending(core_.pending());
   publish_status();  // before a caller can see its result
   for (std::string& message : std::exchange(out_.log, {})) log(std::move(message));
@@ -171,10 +161,9 @@ void ReplicaThreads::turn() {
   }
 }
 
-// The turn of a thread other than the main one.
+// The turn of the disk thread or the snapshot thread.
 void ReplicaThreads::turn_aside() {
   turn();
-  pass_to_disk_thread();
   if (main_is_idle_ && core_.has_work()) loop_.wake();
 }
 
@@ -202,25 +191,20 @@ void ReplicaThreads::poll(Lock& lock, bool wait) {
 // ---- The main thread
 
 void ReplicaThreads::main_step(Lock& lock) {
-  const bool has_job = core_.has_work() || !out_.disk.empty();
-  if (standby_has_sockets_ && !has_job) {
+  if (!standby_has_sockets_) {
+    const Raised idle(main_is_idle_);
+    poll(lock, !core_.has_work() && queue_.empty());
+  } else if (!core_.has_work()) {
     const Raised idle(main_is_idle_);
     loop_.wake();
     sockets_returned_.wait(lock, [this] { return !standby_has_sockets_; });
-  } else if (!standby_has_sockets_) {
-    const Raised idle(main_is_idle_);
-    poll(lock, !has_job && queue_.empty());
   }
   turn();
 
-  if (should_sync_here()) sync_here(lock);
-  pass_to_disk_thread();
-  if (core_.take_work(main_work_)) {
-    ++jobs_;
-    const Raised away(main_is_away_);
-    run_work(lock, main_work_);
+  if (core_.take_work(work_)) {
+    run_work(lock);
     // The callbacks of the commands that were just applied need not wait for the sockets.
-    if (out_.disk.empty() && core_.take_callbacks(main_work_)) run_work(lock, main_work_);
+    if (core_.take_callbacks(work_)) run_work(lock);
   }
 
   if (stopping_ && core_.stopped() && core_.pending().count == 0 && !standby_has_sockets_) {
@@ -230,90 +214,52 @@ void ReplicaThreads::main_step(Lock& lock) {
 }
 
 // Even a batch that throws must be finished, or no later one could tell the callers.
-void ReplicaThreads::run_work(Lock& lock, MachineWork& work) {
+void ReplicaThreads::run_work(Lock& lock) {
   queue_.set_pending(core_.pending());  // a callback may replace its request
+  ++batches_;
   guard(lock, [&] {
+    const Raised busy(main_is_busy_);
     const Unlocked unlocked(lock);
     const Raised in_batch(is_in_batch);
-    runner_.run(work);
+    runner_.run(work_);
   });
-  core_.finish_work(work);
+  core_.finish_work(work_);
   turn();
-}
-
-// ---- The disk
-
-// A query can run only on the main thread, so that thread avoids the disk while there are reads.
-bool ReplicaThreads::should_sync_here() const {
-  constexpr std::size_t operations_per_write = 3;  // the entries, their sync, and the manifest
-  return !out_.disk.empty() && disk_is_fast_ && !disk_failed_ && batches_on_disk_thread_ == 0 &&
-         !core_.expects_reads() && out_.disk.size() <= operations_per_write &&
-         std::ranges::all_of(out_.disk, is_small_write);
-}
-
-void ReplicaThreads::sync_here(Lock& lock) {
-  const storage::DiskOperations operations = std::exchange(out_.disk, {});
-  std::vector<storage::DiskCompletion> completions;
-  core_.set_machine_blocked(true);
-  ++jobs_;
-  {
-    const Raised away(main_is_away_);
-    const Raised syncing(main_is_syncing_);
-    const Unlocked unlocked(lock);
-    completions = disk_->perform(operations);
-  }
-  core_.set_machine_blocked(false);
-  complete(completions);
-  turn();
-}
-
-// Operations must keep their order, so they wait while the main thread performs earlier ones.
-void ReplicaThreads::pass_to_disk_thread() {
-  if (disk_failed_) out_.disk.clear();
-  if (out_.disk.empty() || main_is_syncing_) return;
-  disk_->ask(std::exchange(out_.disk, {}));
-  ++batches_on_disk_thread_;
-}
-
-void ReplicaThreads::disk_finished(const std::vector<storage::DiskCompletion>& completions) {
-  owner_of_this_thread = this;
-  Lock lock(loop_.mutex());
-  --batches_on_disk_thread_;
-  guard(lock, [&] {
-    complete(completions);
-    if (!finished_) turn_aside();
-  });
-}
-
-void ReplicaThreads::complete(const std::vector<storage::DiskCompletion>& completions) {
-  for (const storage::DiskCompletion& completion : completions) {
-    disk_failed_ = disk_failed_ || completion.error;
-    core_.completed(completion);
-  }
 }
 
 // ---- The standby thread
 
 void ReplicaThreads::standby_step(Lock& lock) {
-  const std::uint64_t jobs = jobs_;
+  const std::uint64_t batches = batches_;
   {
     const Unlocked unlocked(lock);
     std::this_thread::sleep_for(std::clamp<Clock::duration>(tick_interval_, 1ms, 10ms));
   }
-  if (!main_is_away_ || jobs_ != jobs) return;
+  if (!main_is_busy_ || batches_ != batches) return;
 
   standby_has_sockets_ = true;
   while (!main_is_idle_) {
     guard(lock, [&] {
       poll(lock, queue_.empty());
       turn();
-      pass_to_disk_thread();
-      // Requests time out on time even if the disk hangs.
-      if (main_is_syncing_ && core_.take_callbacks(standby_work_)) run_work(lock, standby_work_);
     });
   }
   standby_has_sockets_ = false;
   sockets_returned_.notify_one();
+}
+
+// ---- The disk thread
+
+void ReplicaThreads::disk_finished(const std::vector<storage::DiskCompletion>& completions) {
+  owner_of_this_thread = this;
+  Lock lock(loop_.mutex());
+  guard(lock, [&] {
+    for (const storage::DiskCompletion& completion : completions) {
+      disk_failed_ = disk_failed_ || completion.error;
+      core_.completed(completion);
+    }
+    if (!finished_) turn_aside();
+  });
 }
 
 // ---- The snapshot thread

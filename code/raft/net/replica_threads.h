@@ -3,15 +3,12 @@
 /// The threads that run a ReplicaCore. One lock guards the core and the sockets. A thread releases
 /// it for whatever can take long, and then takes a turn itself, instead of waking another for that.
 ///
-/// - The *main* thread waits for the sockets and calls the state machine. It also syncs small
-///   writes while the disk is fast. So a lone command wakes no other thread.
-/// - The *standby* thread looks once per tick whether the main thread is stuck in one of those
-/// jobs,
-///   and then takes over the sockets. It never calls the state machine.
-/// - The *disk* thread performs all other disk operations.
+/// - The *main* thread waits for the sockets, and calls the state machine and the callbacks.
+/// - The *standby* thread looks once per tick whether the main thread is stuck in such a call, and
+///   then takes over the sockets and the ticks. So a fast call costs no hand-over.
+/// - The *disk* thread performs the disk operations, and sends the messages that waited for them.
 /// - The *snapshot* thread writes the state machine's views.
 
-#include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
@@ -71,11 +68,7 @@ class ReplicaThreads {
   void turn();
   void turn_aside();
   void publish_status();
-  void run_work(Lock& lock, MachineWork& work);
-  bool should_sync_here() const;
-  void sync_here(Lock& lock);
-  void pass_to_disk_thread();
-  void complete(const std::vector<storage::DiskCompletion>& completions);
+  void run_work(Lock& lock);
   std::optional<std::uint64_t> write_chunk(std::string_view chunk);
 
   const ReplicaOptions& options_;
@@ -83,8 +76,7 @@ class ReplicaThreads {
   const MachineRunner& runner_;
   RequestQueue queue_;
   mutable std::mutex status_mutex_;
-  ReplicaStatus status_;                    // a copy, so that status() never waits for a turn
-  std::atomic<bool> disk_is_fast_ = false;  // according to its latest sync
+  ReplicaStatus status_;  // a copy, so that status() never waits for a turn
   EventLoop loop_;
 
   // The loop's mutex guards these.
@@ -97,19 +89,16 @@ class ReplicaThreads {
   bool finished_ = false;  // the threads must end
   bool disk_failed_ = false;
 
-  std::uint64_t jobs_ = 0;     // that the main thread has begun
-  bool main_is_away_ = false;  // in such a job
-  bool main_is_syncing_ = false;
+  MachineWork work_;           // which the main thread alone uses
+  std::uint64_t batches_ = 0;  // that it has begun
+  bool main_is_busy_ = false;  // with a batch
   bool main_is_idle_ = false;  // it waits for the sockets, or for the standby thread to return them
   bool standby_has_sockets_ = false;
-  std::uint64_t batches_on_disk_thread_ = 0;
   std::condition_variable sockets_returned_;
   std::condition_variable snapshot_changed_;
   bool awaits_disk_for_snapshot_ = false;
   SnapshotView view_;
 
-  MachineWork main_work_;
-  MachineWork standby_work_;
   std::optional<DiskThread> disk_;
   std::vector<std::thread> threads_;
 };

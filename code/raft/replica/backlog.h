@@ -21,7 +21,7 @@ class Backlog {
   explicit Backlog(const LocalReplica& replica)
       : replica_(replica), pacer_(replica.settings.pacing) {}
 
-  /// The state machine's thread has been busy with one thing since this tick, or is free.
+  /// The running batch began at this tick, or there is none.
   void set_busy_since(std::optional<std::uint64_t> tick) { busy_since_ = tick; }
   /// Call it before the replica notes the batch as applied.
   void applied(const ApplyPacer::Batch& batch);

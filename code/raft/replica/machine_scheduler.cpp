@@ -1,6 +1,7 @@
 #include "raft/replica/machine_scheduler.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <span>
 #include <string>
 #include <utility>
@@ -13,14 +14,14 @@ using WorkKind = MachineWork::Kind;
 
 // Callbacks and calls take turns, because each can keep producing work for itself.
 std::optional<WorkKind> MachineScheduler::next() const {
-  if (running_since_) return std::nullopt;
+  if (running_) return std::nullopt;
   if (pending_.has_callbacks() && !ran_callbacks_) return WorkKind::callbacks;
   if (const auto call = next_call()) return call;
   return pending_.has_callbacks() ? std::optional(WorkKind::callbacks) : std::nullopt;
 }
 
 std::optional<WorkKind> MachineScheduler::next_call() const {
-  if (replica_.stopped() || blocked_since_) return std::nullopt;
+  if (replica_.stopped()) return std::nullopt;
   if (replica_.server.snapshot_to_restore()) return WorkKind::restore;
   if (snapshots_.is_due()) return WorkKind::snapshot;
   if (has_entries() || reads_.has_queries()) return WorkKind::apply;
@@ -45,8 +46,8 @@ bool MachineScheduler::take(MachineWork& work) {
     replica_.server.keep_snapshot_file();
   }
   ran_callbacks_ = *kind == WorkKind::callbacks;
-  running_since_ = replica_.now;
-  report_busy();
+  running_ = true;
+  backlog_.set_busy_since(replica_.now);
   return true;
 }
 
@@ -62,20 +63,11 @@ void MachineScheduler::BatchSize::update(std::size_t given, std::size_t done) {
   if (done < given || done == size_) size_ = std::clamp<std::size_t>(2 * done, 16, 8192);
 }
 
-void MachineScheduler::set_blocked(bool blocked) {
-  blocked_since_ = blocked ? std::optional(replica_.now) : std::nullopt;
-  report_busy();
-}
-
-void MachineScheduler::report_busy() {
-  backlog_.set_busy_since(blocked_since_ ? blocked_since_ : running_since_);
-}
-
 // ---- Its results
 
 void MachineScheduler::finish(MachineWork& work) {
-  running_since_.reset();
-  report_busy();
+  running_ = false;
+  backlog_.set_busy_since(std::nullopt);
   if (work.kind == WorkKind::snapshot && work.view) {
     snapshots_.begin(std::exchange(work.view, nullptr));
     backlog_.interrupted();

@@ -3,7 +3,6 @@
 /// Decides what the state machine's thread does next, and passes the results to their requests.
 
 #include <cstddef>
-#include <cstdint>
 #include <optional>
 
 #include "raft/replica/backlog.h"
@@ -32,7 +31,6 @@ class MachineScheduler {
   std::optional<MachineWork::Kind> next() const;
   bool take(MachineWork& work);
   void finish(MachineWork& work);
-  void set_blocked(bool blocked);
 
  private:
   // Each item is copied into its batch, so a batch should not have many more than fit in its time.
@@ -50,7 +48,6 @@ class MachineScheduler {
   void take_entries(MachineWork& work);
   void finish_entries(MachineWork& work);
   void finish_restore(const MachineWork& work);
-  void report_busy();
 
   LocalReplica& replica_;
   PendingRequests& pending_;
@@ -58,10 +55,9 @@ class MachineScheduler {
   Reads& reads_;
   Backlog& backlog_;
   SnapshotTaker& snapshots_;
-  std::optional<std::uint64_t> running_since_;  // a tick
-  std::optional<std::uint64_t> blocked_since_;  // a tick
-  bool ran_callbacks_ = false;                  // in the previous batch
-  LogIndex applicable_;                         // when the running batch was taken
+  bool running_ = false;
+  bool ran_callbacks_ = false;  // in the previous batch
+  LogIndex applicable_;         // when the running batch was taken
   BatchSize entries_per_batch_;
   BatchSize queries_per_batch_;
 };

@@ -35,15 +35,12 @@ struct ReplicaCore::Parts {
   CommitNotices commit_notices;
 
   std::uint64_t last_turn = 0;      // a tick
-  std::uint64_t reads_until = 0;    // a tick
   Configuration members_in_status;  // at the last update_status()
 
   void take_turn();
   void send_messages();
   bool receive(ReplicaId sender, std::string_view datagram);
   void describe_progress(ReplicaStatus& status);
-  void note_read() { reads_until = replica.now + std::uint64_t{10} * election_timeout(); }
-  std::uint32_t election_timeout() const { return replica.timing().election_timeout_min; }
 };
 
 std::expected<ReplicaCore, std::string> ReplicaCore::start(const Settings& settings,
@@ -117,25 +114,21 @@ void ReplicaCore::Parts::take_turn() {
 void ReplicaCore::Parts::send_messages() {
   const bool ticked = std::exchange(last_turn, replica.now) != replica.now;
   const bool release = ticked || leadership.stopping();
-  std::vector<Message>& messages = replica.server_out.messages;
-  for (Message& message :
-       commit_notices.filter(std::exchange(messages, {}), replica.node(), release)) {
+  std::vector<Message> messages = std::exchange(replica.server_out.messages, {});
+  for (Message& message : commit_notices.filter(std::move(messages), replica.node(), release)) {
     if (!peers.admission().may_send(message)) continue;
-    const ReplicaId receiver = message.to_member.value;
-    const std::string datagram = wire::encode({.cluster = replica.settings.log.owner.cluster,
-                                               .sender = replica.id(),
-                                               .receiver = receiver,
-                                               .message = std::move(message)});
-    replica.send(receiver, RaftFrame{datagram});
+    const wire::Datagram datagram{.cluster = replica.settings.log.owner.cluster,
+                                  .sender = replica.id(),
+                                  .receiver = message.to_member.value,
+                                  .message = std::move(message)};
+    // Encoding behind the frame's header saves a copy of the entries.
+    replica.out.frames.emplace_back(datagram.receiver, wire::encode(datagram, encode(RaftFrame{})));
   }
 }
 
 // ---- Requests and time
 
-void ReplicaCore::submit(Call& call) {
-  if (call.request && call.request->kind == Request::Kind::read) parts_->note_read();
-  parts_->dispatcher.accept(call, std::nullopt);
-}
+void ReplicaCore::submit(Call& call) { parts_->dispatcher.accept(call, std::nullopt); }
 
 void ReplicaCore::tick() {
   if (stopped()) return;
@@ -216,7 +209,6 @@ bool ReplicaCore::Parts::receive(ReplicaId sender, std::string_view datagram) {
     leadership.probe().receive(sender);
     changes.note_reply(sender);
   }
-  if (message.is<VerifyLeader>() || message.is<ReadIndex>()) note_read();
   replica.links.received(message, replica.now);
   replica.step(sender, message);
   return true;
@@ -259,7 +251,6 @@ bool ReplicaCore::take_callbacks(MachineWork& work) {
 }
 
 void ReplicaCore::finish_work(MachineWork& work) { parts_->machine.finish(work); }
-void ReplicaCore::set_machine_blocked(bool blocked) { parts_->machine.set_blocked(blocked); }
 
 std::optional<std::uint64_t> ReplicaCore::snapshot_bytes_wanted() const {
   return parts_->snapshots.bytes_wanted();
@@ -275,7 +266,6 @@ void ReplicaCore::end_snapshot(std::optional<std::string> failure) {
 
 bool ReplicaCore::stopped() const { return parts_->replica.stopped().has_value(); }
 Usage ReplicaCore::pending() const { return parts_->pending.usage(); }
-bool ReplicaCore::expects_reads() const { return parts_->replica.now < parts_->reads_until; }
 
 ReplicaStatus ReplicaCore::status() const {
   const Configuration& members = parts_->replica.configuration();

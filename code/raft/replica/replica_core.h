@@ -146,9 +146,6 @@ class ReplicaCore {
   /// The same, but only for a batch of callbacks.
   bool take_callbacks(MachineWork& work);
   void finish_work(MachineWork& work);
-  /// Whether the state machine's thread is busy with something else. Meanwhile, the only batches
-  /// are callbacks.
-  void set_machine_blocked(bool blocked);
 
   /// While Outputs::view is being written: the size of the chunk that the disk would take now.
   /// It is 0 if the writer must wait, and nothing if the snapshot has been abandoned.
@@ -165,8 +162,6 @@ class ReplicaCore {
   void update_status(ReplicaStatus& copy);
   /// The requests whose callers have not been told the result yet.
   Usage pending() const;
-  /// Whether this replica has recently taken part in a read, its own or another's.
-  bool expects_reads() const;
 
  private:
   struct Parts;

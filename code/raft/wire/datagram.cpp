@@ -72,9 +72,10 @@ std::expected<Message::Body, std::string> read_body(std::uint8_t kind, std::stri
 
 }  // namespace
 
-std::string encode(const Datagram& datagram) {
+std::string encode(const Datagram& datagram, std::string prefix) {
   const Message& message = datagram.message;
-  std::string bytes;
+  const std::size_t start = prefix.size();
+  std::string bytes = std::move(prefix);
   bytes.reserve(2 * header_size);  // more than most messages need
   storage::Encoder out(bytes);
   out.u32(0);  // the checksum, once the rest is there
@@ -89,7 +90,7 @@ std::string encode(const Datagram& datagram) {
   const std::uint64_t* poll = poll_in(message.body);
   out.u64(poll != nullptr ? *poll : 0);
   std::visit([&](const auto& body) { FieldWriter(bytes).write(body.fields()); }, message.body);
-  bytes.replace(0, checksum_size, checksum_of(bytes));
+  bytes.replace(start, checksum_size, checksum_of(std::string_view(bytes).substr(start)));
   return bytes;
 }
 

@@ -45,8 +45,8 @@ struct Datagram {
   friend bool operator==(const Datagram&, const Datagram&) = default;
 };
 
-/// The datagram as bytes. No field may have 4 GiB or more. O(size).
-std::string encode(const Datagram& datagram);
+/// The datagram as bytes, after `prefix`. No field may have 4 GiB or more. O(size).
+std::string encode(const Datagram& datagram, std::string prefix = {});
 
 /// The inverse of encode. Takes any bytes, and no more memory than a small multiple of their
 /// number. Whether an honest server would say this is not looked at; that is the gate's business

@@ -1,15 +1,12 @@
-// A Replica's threads: calls and syncs that hang, streamed snapshots, and many callers at once.
+// A Replica's threads: calls that hang, streamed snapshots, and many callers at once.
 
 #include <gtest/gtest.h>
-#include <sys/syscall.h>
-#include <unistd.h>
 
 #include <atomic>
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
 #include <functional>
-#include <future>
 #include <istream>
 #include <map>
 #include <memory>
@@ -18,7 +15,6 @@
 #include <string>
 #include <string_view>
 #include <thread>
-#include <utility>
 #include <vector>
 
 #include "raft/core/random.h"
@@ -214,11 +210,11 @@ TEST_F(Threads, give_each_call_one_correct_result_under_stress) {
     if (result) ++acknowledged;
     if (!result && result.error().kind == Error::Kind::unknown) ++unknown;
   };
-  const auto call_at_random = [&](Random& random, bool reads) {
+  const auto call_at_random = [&](Random& random) {
     Replica& replica = *replicas.at(random.between(1, 3));
     const std::string command = random.between(0, 99) == 0 ? "slow" : "x";
     const std::uint64_t before = acknowledged;
-    switch (random.between(0, reads ? 3 : 2)) {
+    switch (random.between(0, 3)) {
       case 0:
         return record(replica.propose(command));
       case 1:
@@ -235,15 +231,14 @@ TEST_F(Threads, give_each_call_one_correct_result_under_stress) {
         EXPECT_TRUE(!count || std::stoull(*count) >= before);
     }
   };
-  for (const bool reads : {false, true}) {  // the main thread syncs only while there are none
-    std::vector<std::jthread> callers;
-    for (std::uint64_t seed = 1; seed <= 4; ++seed) {
-      callers.emplace_back([&, seed] {
-        Random random(seed);
-        for (int i = 0; i < 500; ++i) call_at_random(random, reads);
-      });
-    }
+  std::vector<std::jthread> callers;
+  for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+    callers.emplace_back([&, seed] {
+      Random random(seed);
+      for (int i = 0; i < 1000; ++i) call_at_random(random);
+    });
   }
+  callers.clear();
   EXPECT_TRUE(eventually([&] { return callbacks_due == 0; }));
   const std::uint64_t count = std::stoull(replicas[1]->read("").value());
   EXPECT_GT(acknowledged, 1000U);
@@ -252,36 +247,5 @@ TEST_F(Threads, give_each_call_one_correct_result_under_stress) {
   replicas.clear();
 }
 
-#ifdef __linux__
-Gate syncs;
-
-// After some fast syncs, the main thread performs the next one itself.
-TEST_F(Threads, call_back_at_the_deadline_while_a_sync_hangs) {
-  ReplicaOptions given = options(1, 1);
-  given.request_timeout = 2s;
-  given.entries_per_snapshot = 0;
-  Replica& replica = launch(given);
-  for (int i = 0; i < 20; ++i) ASSERT_TRUE(write(replica));
-  syncs.close();
-  std::promise<Result> outcome;
-  replica.propose("x", [&](Result result) { outcome.set_value(std::move(result)); });
-  auto result = outcome.get_future();
-  EXPECT_EQ(result.wait_for(30s), std::future_status::ready);
-  EXPECT_TRUE(syncs.holds_a_thread());
-  syncs.open();
-  EXPECT_EQ(result.get().error().kind, Error::Kind::unknown);
-  EXPECT_TRUE(write(replica));
-}
-
-#endif
-
 }  // namespace
 }  // namespace raft::net::replica_threads_test
-
-#ifdef __linux__
-// It replaces the C library's function in this whole program.
-extern "C" int fdatasync(int descriptor) {
-  raft::net::replica_threads_test::syncs.pass();
-  return static_cast<int>(::syscall(SYS_fdatasync, descriptor));
-}
-#endif
