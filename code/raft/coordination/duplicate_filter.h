@@ -40,6 +40,12 @@ class DuplicateFilter {
     return true;
   }
 
+  /// Frees the records of an origin that sends no more. None of its attempts is new after this.
+  void forget(std::uint64_t origin) {
+    const auto found = origins_.find(origin);
+    if (found != origins_.end()) found->second = {.oldest_pending = UINT64_MAX};
+  }
+
   /// Keeps the reason why an attempt was rejected, in case the reply is lost.
   void rejected(const AttemptId& id, Error error) {
     if (Seen* const seen = find(id)) seen->rejection = error;

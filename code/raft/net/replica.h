@@ -22,7 +22,7 @@ class Replica {
   /// Called exactly once, normally on the state machine's thread, so it delays the machine's calls
   /// and waits for them. It must not block or call stop(), and an exception stops the replica. It
   /// runs on the caller's thread after stop(), or while 131,072 requests and their callbacks are
-  /// already waiting.
+  /// already waiting. It may be empty.
   using Callback = MoveOnlyFunction<void(Result)>;
 
   /// Recovers from the directory and starts the replica's threads, without waiting for a leader.

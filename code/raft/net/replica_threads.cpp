@@ -81,7 +81,6 @@ void ReplicaThreads::stop() {
   for (std::thread& thread : threads_) thread.join();
   disk_.reset();
   network_.reset();
-  queue_.close({.message = replica_stopped, .permanent = true});
 }
 
 void ReplicaThreads::run(void (ReplicaThreads::*step)(Lock&)) {
@@ -119,6 +118,7 @@ void ReplicaThreads::abandon(const char* cause) try {
 
 // A thread that runs a batch takes a turn after it anyway.
 void ReplicaThreads::submit(Request request, Callback done, bool blocking) {
+  if (!done) done = [](const Result&) {};
   const bool first = queue_.push(std::move(request), std::move(done), blocking);
   if (first && !(is_in_batch && is_own_thread())) loop_.wake();
 }
@@ -139,9 +139,11 @@ void ReplicaThreads::log(std::string message) const {
 // ---- A turn, on any thread
 
 void ReplicaThreads::turn() {
+  skip_missed_ticks();  // so that a new request's deadline counts from the right time
   if (calls_.empty()) queue_.take(calls_);
   for (Call& call : calls_) {
-    if (call.done) core_.submit(call);
+    const bool was_submitted = !call.done;  // by a turn that then threw
+    if (!was_submitted) core_.submit(call);
   }
   calls_.clear();
   core_.proceed();
@@ -156,7 +158,7 @@ void ReplicaThreads::turn() {
 
   const bool has_view = static_cast<bool>(out_.view);
   if (has_view) view_ = std::exchange(out_.view, nullptr);
-  if (has_view || (awaits_disk_for_snapshot_ && core_.snapshot_bytes_wanted() != 0U)) {
+  if (has_view || (awaits_disk_for_snapshot_ && !must_wait_for_disk())) {
     snapshot_changed_.notify_one();
   }
 }
@@ -175,17 +177,19 @@ void ReplicaThreads::publish_status() {
 // Input is handled before the tick, so a thread that was stalled does not mistake its own delay for
 // a silent leader.
 void ReplicaThreads::poll(Lock& lock, bool wait) {
-  if (const auto missed = (Clock::now() - next_tick_) / tick_interval_; missed > 0) {
-    next_tick_ += missed * tick_interval_;
-    core_.missed_ticks(static_cast<std::uint64_t>(missed));
-  }
   loop_.poll(lock, wait ? std::optional(next_tick_) : std::nullopt);
-  const Clock::time_point now = Clock::now();
-  if (now < next_tick_) return;
+  skip_missed_ticks();
+  if (Clock::now() < next_tick_) return;
   next_tick_ += tick_interval_;
-  if (next_tick_ <= now) next_tick_ = now + tick_interval_;
   core_.tick();
   network_->tick();
+}
+
+void ReplicaThreads::skip_missed_ticks() {
+  const auto missed = (Clock::now() - next_tick_) / tick_interval_;
+  if (missed <= 0) return;
+  next_tick_ += missed * tick_interval_;
+  core_.missed_ticks(static_cast<std::uint64_t>(missed));
 }
 
 // ---- The main thread
@@ -207,10 +211,12 @@ void ReplicaThreads::main_step(Lock& lock) {
     if (core_.take_callbacks(work_)) run_work(lock);
   }
 
-  if (stopping_ && core_.stopped() && core_.pending().count == 0 && !standby_has_sockets_) {
-    finished_ = true;
-    snapshot_changed_.notify_one();
-  }
+  if (!stopping_ || !core_.stopped()) return;
+  // Otherwise a thread that keeps calling could keep this one busy with rejections forever.
+  queue_.close({.message = replica_stopped, .permanent = true});
+  if (!queue_.empty() || core_.pending().count > 0 || standby_has_sockets_) return;
+  finished_ = true;
+  snapshot_changed_.notify_one();
 }
 
 // Even a batch that throws must be finished, or no later one could tell the callers.
@@ -284,7 +290,7 @@ std::optional<std::uint64_t> ReplicaThreads::write_chunk(std::string_view chunk)
   Lock lock(loop_.mutex());
   {
     const Raised waiting(awaits_disk_for_snapshot_);
-    snapshot_changed_.wait(lock, [this] { return core_.snapshot_bytes_wanted() != 0U; });
+    snapshot_changed_.wait(lock, [this] { return !must_wait_for_disk(); });
   }
   const std::optional<std::uint64_t> wanted = core_.snapshot_bytes_wanted();
   if (!wanted) return std::nullopt;

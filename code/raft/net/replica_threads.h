@@ -1,7 +1,8 @@
 #pragma once
 /// @file
-/// The threads that run a ReplicaCore. One lock guards the core and the sockets. A thread releases
-/// it for whatever can take long, and then takes a turn itself, instead of waking another for that.
+/// The threads that run a ReplicaCore. One lock, EventLoop::mutex(), guards the core and the
+/// sockets. A thread releases it for whatever can take long, and then takes a turn itself, instead
+/// of waking another for that.
 ///
 /// - The *main* thread waits for the sockets, and calls the state machine and the callbacks.
 /// - The *standby* thread looks once per tick whether the main thread is stuck in such a call, and
@@ -65,10 +66,12 @@ class ReplicaThreads {
   void disk_finished(const std::vector<storage::DiskCompletion>& completions);
 
   void poll(Lock& lock, bool wait);
+  void skip_missed_ticks();
   void turn();
   void turn_aside();
   void publish_status();
   void run_work(Lock& lock);
+  bool must_wait_for_disk() const { return core_.snapshot_bytes_wanted() == 0U; }
   std::optional<std::uint64_t> write_chunk(std::string_view chunk);
 
   const ReplicaOptions& options_;

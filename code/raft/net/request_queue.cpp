@@ -40,12 +40,8 @@ void RequestQueue::set_pending(Usage pending) {
 }
 
 void RequestQueue::close(const Error& error) {
-  std::unique_lock lock(mutex_);
+  const std::lock_guard lock(mutex_);
   closed_ = error;
-  std::vector<Call> calls = std::exchange(calls_, {});
-  queued_ = {};
-  lock.unlock();
-  for (Call& call : calls) call.done(std::unexpected(error));
 }
 
 }  // namespace raft::net

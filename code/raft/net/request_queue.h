@@ -24,7 +24,7 @@ class RequestQueue {
   bool empty();
   /// What ReplicaCore::pending() returns.
   void set_pending(Usage pending);
-  /// Rejects the queued calls and all later ones with this error.
+  /// Rejects all later calls with this error.
   void close(const Error& error);
 
  private:

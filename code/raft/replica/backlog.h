@@ -38,6 +38,8 @@ class Backlog {
   /// True from when the backlog needs twice Pacing::max_queue_time, until it needs less than that
   /// time. Also true during a restore, and during any call that has taken half an election timeout.
   bool far_behind() const { return far_behind_ || stalled_; }
+  /// Whether that is because of such a call or a restore.
+  bool stalled() const { return stalled_; }
   /// How many commands a leader may append now.
   std::uint64_t room() const;
   /// Whether a follower should fetch its leader's snapshot.

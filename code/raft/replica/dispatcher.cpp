@@ -149,8 +149,8 @@ void Dispatcher::review(RequestId id, PendingRequest& request) {
   }
 }
 
-// It responds once it has applied the entry. That takes longer while it reports a backlog, as a
-// leader does that has handed over because of a slow call.
+// The former leader responds once it has applied the entry. That takes longer while it reports a
+// backlog, as it does if it has handed over because of a slow call.
 void Dispatcher::await_former_leader(RequestId id, PendingRequest& request) {
   const bool may_respond =
       request.receiver == replica_.leader() || leadership_.is_far_behind(request.receiver);

@@ -24,18 +24,18 @@ namespace raft::net {
 class Dispatcher {
  public:
   /// Where a request can go.
-  struct Routes {
+  struct Destinations {
     Proposals& proposals;
     Reads& reads;
     Forwarder& forwarder;
     MembershipChanges& changes;
   };
 
-  Dispatcher(LocalReplica& replica, PendingRequests& pending, Routes routes, Peers& peers,
-             const Backlog& backlog, const Leadership& leadership)
+  Dispatcher(LocalReplica& replica, PendingRequests& pending, Destinations destinations,
+             Peers& peers, const Backlog& backlog, const Leadership& leadership)
       : replica_(replica),
         pending_(pending),
-        to_(routes),
+        to_(destinations),
         peers_(peers),
         backlog_(backlog),
         leadership_(leadership) {}
@@ -57,7 +57,7 @@ class Dispatcher {
 
   LocalReplica& replica_;
   PendingRequests& pending_;
-  Routes to_;
+  Destinations to_;
   Peers& peers_;
   const Backlog& backlog_;
   const Leadership& leadership_;

@@ -11,6 +11,9 @@ namespace {
 
 // A leader ignores a forwarded attempt once it has seen one whose ID is this much higher.
 constexpr std::uint64_t max_reordering = 2048;
+constexpr unsigned block_bits = 24;
+// However small the recent results were, this keeps the next from all being in flight at once.
+constexpr std::size_t min_result_bytes = 1024;
 
 }  // namespace
 
@@ -26,7 +29,8 @@ void Forwarder::receive(ReplicaId sender, const ResponseFrame& response) {
   if (request == nullptr || request->receiver != sender) return;
   if (!tag.has_term(request->attempt.term)) return;
   // The estimate follows a larger result at once, and smaller ones slowly.
-  expected_result_bytes_ = std::max(response.bytes.size(), expected_result_bytes_ * 15 / 16);
+  expected_result_bytes_ =
+      std::max({response.bytes.size(), expected_result_bytes_ * 15 / 16, min_result_bytes});
   responded_at_ = replica_.now;
 
   std::string bytes(response.bytes);
@@ -53,9 +57,13 @@ void Forwarder::receive(ReplicaId sender, const ResponseFrame& response) {
 std::optional<Origin> Forwarder::accept(ReplicaId sender, const ForwardFrame& frame) {
   const AttemptTag tag{frame.id};
   if (led_term_ == Term{} || !tag.has_term(led_term_)) return std::nullopt;
-  // Each run of the sender counts from a random number, so the high bits tell the runs apart.
+  // Each run of the sender counts from a random number, so the high bits tell the runs apart. A
+  // long run passes through many such blocks, whose attempts we forget.
   const std::uint64_t sequence = tag.sequence();
-  const coordination::AttemptId id{stirred(sender) ^ (sequence >> 24U), sequence, 1};
+  const std::uint64_t block = sequence >> block_bits;
+  duplicates_.forget(stirred(sender) ^ (block - 2));
+  const coordination::AttemptId id{
+      .origin = stirred(sender) ^ block, .request = sequence, .attempt = 1};
   const std::uint64_t oldest = sequence - std::min(sequence, max_reordering);
   if (!duplicates_.is_new(id, led_term_, oldest)) return std::nullopt;
   return Origin{sender, frame.id, led_term_};

@@ -23,12 +23,18 @@ std::optional<std::string> catching(const char* name, auto call) {
   }
 }
 
+// Describing an exception can throw too, so that waits until each callback has run.
 void run_callbacks(MachineWork& work) {
+  std::exception_ptr thrown;
   for (Completion& completion : work.callbacks) {
-    auto failure = catching("a callback", [&] { completion.done(std::move(completion.result)); });
-    if (failure) work.failure = std::move(failure);
+    try {
+      completion.done(std::move(completion.result));
+    } catch (...) {
+      thrown = std::current_exception();
+    }
   }
   work.callbacks.clear();  // their destructors belong to the application too
+  if (thrown) work.failure = catching("a callback", [&] { std::rethrow_exception(thrown); });
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
 #pragma once
 /// @file
-/// The only code that calls the application: its state machine, its snapshot views and its
-/// callbacks. It never lets their exceptions escape.
+/// Calls the application: its state machine, its snapshot views and its callbacks. It never lets
+/// their exceptions escape.
 
 #include <optional>
 #include <string>

@@ -69,7 +69,7 @@ void MachineScheduler::finish(MachineWork& work) {
   running_ = false;
   backlog_.set_busy_since(std::nullopt);
   if (work.kind == WorkKind::snapshot && work.view) {
-    snapshots_.begin(std::exchange(work.view, nullptr));
+    snapshots_.begin(std::exchange(work.view, nullptr), backlog_.stalled());
     backlog_.interrupted();
   }
   if (!replica_.stopped()) {

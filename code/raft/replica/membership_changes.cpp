@@ -30,6 +30,8 @@ class MembershipChanges::QueuedChange final : public coordination::ChangeRequest
   // A new replica restores a snapshot much faster than it applies a long log.
   bool prepare() override {
     if (replica_.configuration().voters.contains(slot_of(request_.member))) return true;
+    // A slow snapshot would end our leadership, and the next leader would start another.
+    if (owner_.snapshots_.is_slow()) return true;
     const std::uint64_t kept = replica_.settings.entries_kept;
     const LogIndex needed{applied_.value - std::min(applied_.value, kept)};
     owner_.snapshots_.require(needed);

@@ -60,7 +60,7 @@ struct PendingRequest {
 
   // The latest attempt
   coordination::Attempt attempt = {};
-  ReplicaId receiver = 0;
+  ReplicaId receiver = 0;      ///< 0 before the first attempt
   LogIndex commit_index = {};  ///< when it was sent
   std::size_t bytes = 0;       ///< that it counts for in bytes_in_flight()
   /// The tick since which only a former leader's response can tell the outcome.
@@ -68,8 +68,8 @@ struct PendingRequest {
 };
 
 /// Tracks deadlines, and routes each result to the local caller or to the follower that forwarded
-/// the request. A request gets a new ID for each attempt, so a late reply to an earlier one finds
-/// nothing.
+/// the request. No two attempts at a request have the same ID, so a late reply to an earlier one
+/// finds nothing.
 class PendingRequests {
  public:
   static constexpr std::size_t max_count = 65'536;

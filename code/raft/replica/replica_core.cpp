@@ -91,7 +91,7 @@ void ReplicaCore::Parts::take_turn() {
   fetcher.poll();
 
   CoreOutputs& due = replica.server_out;
-  due.disk.swap(replica.out.disk);
+  due.disk.swap(replica.out.disk);  // the server appends to our own outputs
   replica.server.proceed(due);
   due.disk.swap(replica.out.disk);
   if (const auto& error = replica.server.stopped()) return replica.fail(error->text);

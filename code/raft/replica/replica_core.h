@@ -1,7 +1,8 @@
 #pragma once
 /// @file
-/// Everything that a Replica decides. It has no threads, sockets or files, is given its clock, and
-/// never calls the application. So a test can run a whole cluster deterministically.
+/// Everything that a Replica decides. It has no threads or sockets, is given its clock and a way to
+/// store what it knows about its peers, and never calls the application. So a test can run a whole
+/// cluster deterministically.
 ///
 /// This class only passes each input to the part that handles it, and runs the parts in order.
 
@@ -105,8 +106,8 @@ class ReplicaCore {
 
   // ---- Inputs
 
-  /// Each call gets exactly one result, by its deadline at the latest. If this throws, the call is
-  /// either unchanged or has lost its callback to the replica.
+  /// Each call gets exactly one result by its deadline, though a callback then waits for a batch.
+  /// If this throws, the call is either unchanged or has lost its callback to the replica.
   void submit(Call& call);
   void tick();
   /// The owner was busy for so long that `count` ticks will not be delivered.

@@ -66,7 +66,8 @@ void SnapshotTaker::postpone() {
 
 // The server may no longer accept a snapshot, because the call has taken time. The view is output
 // anyway, since destroying it can take long too.
-void SnapshotTaker::begin(SnapshotView view) {
+void SnapshotTaker::begin(SnapshotView view, bool was_slow) {
+  is_slow_ = was_slow;
   replica_.out.view = std::move(view);
   has_view_ = true;
   has_file_ = !replica_.stopped() && replica_.server.begin_snapshot(replica_.applied_index(), {});

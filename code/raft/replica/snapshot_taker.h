@@ -29,7 +29,10 @@ class SnapshotTaker {
   void postpone();
 
   /// Starts the file for a view of the applied entries, and outputs the view.
-  void begin(SnapshotView view);
+  /// @param was_slow  whether the call for the view has made the replica far behind
+  void begin(SnapshotView view, bool was_slow);
+  /// Whether the latest one has.
+  bool is_slow() const { return is_slow_; }
   /// See ReplicaCore::snapshot_bytes_wanted().
   std::optional<std::uint64_t> bytes_wanted() const;
   void write(std::string_view chunk);
@@ -51,6 +54,7 @@ class SnapshotTaker {
   std::uint64_t postponed_until_ = 0;  // a tick
   bool has_view_ = false;              // that has not returned yet
   bool has_file_ = false;
+  bool is_slow_ = false;
 };
 
 }  // namespace raft::net

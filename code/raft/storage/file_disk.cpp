@@ -96,6 +96,19 @@ std::shared_future<void> prepare_pages([[maybe_unused]] std::span<char> memory) 
 #endif
 }
 
+// Returns a function that waits until this file is closed, and those that `earlier` waits for.
+std::function<void()> close_in_background(Descriptor file, std::function<void()> earlier) try {
+  std::packaged_task<void()> close([own = std::move(file), before = std::move(earlier)]() mutable {
+    if (before) std::exchange(before, nullptr)();
+    const Descriptor closed = std::move(own);
+  });
+  const std::shared_future<void> closed = close.get_future();
+  std::thread(std::move(close)).detach();
+  return [closed] { closed.wait(); };
+} catch (const std::exception&) {
+  return {};  // no thread is available, so the file was closed on this one
+}
+
 }  // namespace
 
 Descriptor::~Descriptor() {
@@ -155,7 +168,7 @@ FileDisk::Done FileDisk::perform(const Create& work) {
   Descriptor file = open_file(work.file, O_RDWR | O_CREAT | O_EXCL);
   if (!file.open()) return failed("create", work.file);
   // Says at once if the disk is full.
-  if (work.size > 0 && !allocate_file_space(file.number(), work.size)) {
+  if (work.size > 0 && !allocate(file, work.size)) {
     const auto no_room = failed("allocate space for", work.file);
     ::unlinkat(opened_->number(), work.file.c_str(), 0);
     return no_room;
@@ -218,10 +231,25 @@ FileDisk::Done FileDisk::perform(const Rename& work) {
   return {};
 }
 
+// The system frees a file when its name and its last descriptor are gone. For a gigabyte that takes
+// several heartbeats, which the log must not wait for. So another thread closes a large file.
 FileDisk::Done FileDisk::perform(const Remove& work) {
+  constexpr std::uint64_t large_file_bytes = std::uint64_t{8} << 20;
+  const bool is_large = size(work.file).value_or(0) >= large_file_bytes;
+  Descriptor last(is_large ? ::openat(opened_->number(), work.file.c_str(), O_RDONLY | O_CLOEXEC)
+                           : -1);
   if (::unlinkat(opened_->number(), work.file.c_str(), 0) != 0) return failed("remove", work.file);
   files_.erase(work.file);
+  if (last.open()) closing_ = close_in_background(std::move(last), std::move(closing_));
   return {};
+}
+
+// The space of a file that was just removed may not be free yet.
+bool FileDisk::allocate(const Descriptor& file, std::uint64_t bytes) {
+  if (allocate_file_space(file.number(), bytes)) return true;
+  if (errno != ENOSPC || !closing_) return false;
+  std::exchange(closing_, nullptr)();
+  return allocate_file_space(file.number(), bytes);
 }
 
 FileDisk::Done FileDisk::perform(const SyncDirectory&) {

@@ -96,6 +96,7 @@ class FileDisk final : public DiskReader {
   Done perform(const Remove& work);
   Done perform(const SyncDirectory& work);
   Done perform(const Read& work);
+  bool allocate(const Descriptor& file, std::uint64_t bytes);
   Done put(const std::string& file, std::uint64_t offset, std::string_view bytes);
   std::expected<int, DiskError> writable(const std::string& file);
   Descriptor open_file(const std::string& file, int flags) const;
@@ -108,6 +109,7 @@ class FileDisk final : public DiskReader {
   std::string read_;                       // by the operation under way
   std::map<std::string, OpenFile> files_;  // those that were written to
   std::function<bool()> keep_waiting_;
+  std::function<void()> closing_;  // waits until the removed files are freed
 };
 
 }  // namespace raft::storage

@@ -146,12 +146,12 @@ void Connection::refuse_grpc(std::string_view bytes) {
 }
 
 bool Connection::send(std::string_view head, std::string_view body) {
-  const std::size_t unsent = std::min(sending_.size() - sent_, max_queued_bytes_);
-  return socket_ && enqueue_frame(head, body, max_queued_bytes_ - unsent, queued_);
+  return send_up_to(max_queued_bytes_, head, body);
 }
 
-bool Connection::send_reliably(std::string_view head, std::string_view body) {
-  return socket_ && enqueue_frame(head, body, std::numeric_limits<std::size_t>::max(), queued_);
+bool Connection::send_up_to(std::size_t limit, std::string_view head, std::string_view body) {
+  const std::size_t unsent = std::min(sending_.size() - sent_, limit);
+  return socket_ && enqueue_frame(head, body, limit - unsent, queued_);
 }
 
 // The bytes to write next, or none.

@@ -45,8 +45,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void establish(std::uint32_t max_frame_bytes, std::size_t max_queued_bytes);
   /// Queues a frame until flush(). Returns false if the queue is full.
   bool send(std::string_view head, std::string_view body = {});
-  /// Like send(), even if the queue is full.
-  bool send_reliably(std::string_view head, std::string_view body = {});
+  /// The same with another limit on the unsent bytes.
+  bool send_up_to(std::size_t limit, std::string_view head, std::string_view body);
   /// Whether the socket has refused bytes that are still unsent.
   bool congested() const { return blocked_; }
   /// Queues the output of enqueue_frame().

@@ -24,8 +24,9 @@ bool Dialer::send(std::string_view head, std::string_view body) {
 }
 
 bool Dialer::send_reliably(std::string_view frame) {
-  if (connected()) return connection_->send_reliably(frame);
-  return state_ != State::waiting && enqueue_frame(frame, {}, SIZE_MAX, pending_);
+  const std::size_t limit = options_.max_reliable_bytes;
+  if (connected()) return connection_->send_up_to(limit, frame, {});
+  return state_ != State::waiting && enqueue_frame(frame, {}, limit, pending_);
 }
 
 void Dialer::flush() {
@@ -39,7 +40,7 @@ void Dialer::update_announcement() {
 }
 
 void Dialer::send_announcement(std::string announcement) {
-  connection_->send_reliably(announcement_prefix, announcement);
+  connection_->send_up_to(SIZE_MAX, announcement_prefix, announcement);
   sent_announcement_ = std::move(announcement);
 }
 

@@ -97,8 +97,8 @@ class PeerTransport {
   /// Queues `head` and `body` as one frame, which must not be empty. Returns false if the frame was
   /// dropped because the peer is unknown or unreachable, its queue is full, or memory is short.
   bool send(std::uint64_t peer, std::string_view head, std::string_view body = {});
-  /// Like send(), but ignores the queue's limit, so the frame is lost only with its connection. The
-  /// caller must bound these frames. If it throws std::bad_alloc, nothing is queued.
+  /// Like send(), but with the much higher limit TransportOptions::max_reliable_bytes. If it throws
+  /// std::bad_alloc, nothing is queued.
   bool send_reliably(std::uint64_t peer, std::string_view frame);
   /// The peers for which frames are waiting, because their links take no more for now.
   std::vector<std::uint64_t> congested_peers() const;

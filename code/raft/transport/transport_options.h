@@ -29,6 +29,8 @@ struct TransportOptions {
   std::uint32_t max_frame_bytes = 64 << 20;
   /// Frames for a connection are dropped while it has this many unsent bytes.
   std::size_t max_queued_bytes = std::size_t{128} << 20;
+  /// The same limit for send_reliably().
+  std::size_t max_reliable_bytes = std::size_t{512} << 20;
   /// Inbound connections that are in the handshake or are guests. The oldest makes room for a new
   /// one, so idle strangers cannot lock out a member.
   std::size_t max_unauthenticated = 256;

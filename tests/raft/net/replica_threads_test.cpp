@@ -180,6 +180,45 @@ TEST_F(Threads, stop_the_replica_if_a_view_throws) {
   EXPECT_EQ(replica.status().stopped, R"(the view of a snapshot threw "no view")");
 }
 
+TEST_F(Threads, apply_a_command_without_a_callback) {
+  Replica& replica = launch(options(1, 1));
+  replica.propose("x", nullptr);
+  EXPECT_TRUE(eventually([&] { return replica.read("") == "1"; }));
+  replica.stop();
+  replica.propose("x", nullptr);
+}
+
+TEST_F(Threads, run_the_other_callbacks_and_stop_if_one_throws) {
+  Replica& replica = launch(options(1, 1));
+  std::atomic<int> called = 0;
+  for (int i = 0; i < 10; ++i) {
+    replica.propose("x", [&](const Result&) {
+      if (++called == 1) throw std::runtime_error("no callback");
+    });
+  }
+  EXPECT_TRUE(eventually([&] { return called == 10 && replica.status().stopped; }));
+  replica.stop();
+  EXPECT_EQ(called, 10);
+  EXPECT_TRUE(replica.status().stopped.value_or("").starts_with("a callback threw"));
+}
+
+// Each callback leaves another request for the main thread to reject.
+TEST_F(Threads, stop_although_requests_keep_coming) {
+  Replica& replica = launch(options(1, 1));
+  std::atomic<bool> rejected_at_once = false;
+  std::function<void()> send = [&] {
+    const auto returned = std::make_shared<std::atomic<bool>>(false);
+    replica.propose("x", [&, returned, caller = std::this_thread::get_id()](const Result&) {
+      rejected_at_once = !*returned && caller == std::this_thread::get_id();
+      if (!rejected_at_once) send();
+    });
+    *returned = true;
+  };
+  send();
+  replica.stop();
+  EXPECT_TRUE(rejected_at_once);
+}
+
 // Together, the results exceed the limit of a connection's queue.
 TEST_F(Threads, return_many_large_results_to_a_follower) {
   const ReplicaId leader = launch_three([](ReplicaOptions& given) {

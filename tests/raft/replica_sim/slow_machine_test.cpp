@@ -233,6 +233,18 @@ TEST_P(SlowMachines, AReplicaWithASlowRestoreJoinsAfterOne) {
   EXPECT_EQ(cluster.rejected + cluster.unknown, 0);
 }
 
+TEST_P(SlowMachines, AnAdditionCostsNoLeaderIfSnapshotsAreSlow) {
+  Cluster cluster(0ms, seed(), 3, {}, 5000);
+  for (Replica* const replica : all_of(cluster)) replica->snapshot_time = 3s;
+  cluster.submit(cluster.follower(), Kind::propose, 7500);
+  cluster.run(15s);
+  cluster.submit(cluster.follower(), Kind::propose, 1100);
+  cluster.run(15s);
+  const std::uint64_t elections = cluster.elections();
+  EXPECT_TRUE(add_under_load(cluster, cluster.replicas.join(9)));
+  EXPECT_EQ(cluster.elections(), elections);
+}
+
 TEST_P(SlowMachines, AReplicaWithSlowSyncsJoinsAtTheFirstTry) {
   Cluster cluster(0ms, seed(), 3, {}, 5000);
   cluster.padding = 1 << 20;

@@ -121,6 +121,22 @@ TEST(ADirectory, ThatCannotBeUsedIsRefusedWithWhatToDo) {
   EXPECT_FALSE(FileDisk::open_to_read(directory.path() + "/none"));
 }
 
+// Another thread closes the file. A new descriptor has the lowest number that is free.
+TEST(AFileDisk, RemovesALargeFileAtOnceAndKeepsNoDescriptorOfIt) {
+  const TemporaryDirectory directory;
+  auto disk = FileDisk::open(directory.path());
+  const auto two_free_descriptors = [] {
+    const Descriptor first(::dup(STDERR_FILENO));
+    return std::pair(first.number(), Descriptor(::dup(STDERR_FILENO)).number());
+  };
+  const auto before = two_free_descriptors();
+  const DiskOperations operations{{1, Create{"large", 16 << 20}}, {2, Remove{"large"}}};
+  ASSERT_FALSE(disk->perform(operations).back().error);
+  EXPECT_TRUE(disk->list()->empty());
+  for (int i = 0; i < 3000 && two_free_descriptors() != before; ++i) ::usleep(10'000);
+  EXPECT_EQ(two_free_descriptors(), before);
+}
+
 TEST(AFileDisk, ThatOnlyLooksChangesNothing) {
   const TemporaryDirectory directory;
   {
