@@ -111,6 +111,7 @@ TEST_F(OneReplica, reports_the_entry_at_which_apply_throws_also_after_a_restart)
   ASSERT_EQ(replica->propose("fine"), "applied");
   EXPECT_EQ(replica->propose("throw").error().kind, Error::Kind::unknown);
   EXPECT_EQ(stop_reason(), R"(StateMachine::apply() threw "bad command" at entry 3)");
+  EXPECT_EQ(replica->status().applied_index, 2U);
   start();
   EXPECT_EQ(stop_reason(), R"(StateMachine::apply() threw "bad command" at entry 3)");
 }

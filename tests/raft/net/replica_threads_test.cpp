@@ -10,6 +10,7 @@
 #include <istream>
 #include <map>
 #include <memory>
+#include <new>
 #include <ostream>
 #include <stdexcept>
 #include <string>
@@ -200,6 +201,18 @@ TEST_F(Threads, run_the_other_callbacks_and_stop_if_one_throws) {
   replica.stop();
   EXPECT_EQ(called, 10);
   EXPECT_TRUE(replica.status().stopped.value_or("").starts_with("a callback threw"));
+}
+
+// The replica logs in the middle of a turn, so this exception comes from within it.
+TEST_F(Threads, stop_the_replica_and_not_its_host_if_memory_runs_out) {
+  ReplicaOptions given = options(1, 1);
+  given.log = [](std::string_view line) {
+    if (line.contains("is the leader")) throw std::bad_alloc();
+  };
+  Replica& replica = launch(given);
+  EXPECT_TRUE(eventually([&] { return replica.status().stopped.has_value(); }));
+  EXPECT_TRUE(replica.propose("x").error().message.starts_with("out of memory"));
+  EXPECT_TRUE(write(launch(options(1, 1))));
 }
 
 // Each callback leaves another request for the main thread to reject.
