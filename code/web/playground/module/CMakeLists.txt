@@ -30,7 +30,7 @@ file(CREATE_LINK ${JSON_HEADERS}/nlohmann ${HEADERS}/nlohmann SYMBOLIC)
 
 # The module runs only copies of the library's Raft, so it needs no source of raft/node.
 set(FOLDERS raft/core raft/background
-  raft/storage raft/clients analysis/text analysis/linearizability analysis/trace
+  raft/storage raft/server raft/clients analysis/text analysis/linearizability analysis/trace
   analysis/rendering analysis/invariants sim/background sim/simulation sim/plain_host sim/library_host
   sim/scenario sim/bugs sim/tutor web/playground web/playground/module)
 list(TRANSFORM FOLDERS REPLACE "(.+)" "${CODE}/\\1/*.cpp" OUTPUT_VARIABLE PATTERNS)
