@@ -96,6 +96,7 @@ NOT_LINKED = [
 # The plain Raft, raft::core, raft::server and raft::store need only the standard library.
 STANDARD_ONLY = between("plain", "raft/coordination") + between("raftd/store", "raftd/security")
 TOUCHES_THE_SYSTEM = {"code/raft/storage/file_disk.cpp", "code/raft/storage/file_disk_system.cpp",
+                      "code/raft/storage/file_disk.h",
                       "code/plain/cluster/files.h", "code/plain/cluster/network.h",
                       "code/plain/cluster/warnings.h", "code/plain/clients/terminal.h",
                       "code/plain/security/network.h", "code/plain/security/tls.h"}

@@ -134,6 +134,8 @@ void SnapshotWriter::finish(std::vector<DiskWork>& out) {
                         .offset = header_size(header_.snapshot) + written_,
                         .bytes = std::string(in_sectors(written_) - written_, '\0')});
   }
+  // The header vouches for the state, so the state is durable first.
+  if (written_ > 0) out.push_back(Sync{aside_});
   out.push_back(Write{.file = aside_, .offset = 0, .bytes = encode(header_)});
   out.push_back(Sync{aside_});
   out.push_back(Rename{.file = aside_, .to = snapshot_name(header_.snapshot.last.index)});

@@ -89,7 +89,7 @@ TEST(SnapshotOnASlowDisk, delays_only_the_replies_to_its_chunks) {
   }
 }
 
-// There is one sync after 4 MiB, one after 8 MiB, one for the header, and one for the log.
+// The state is synced after 4 MiB, 8 MiB and its end. The header and the log each have a sync too.
 TEST(SnapshotOnASlowDisk, is_synced_every_few_mebibytes) {
   Receiver follower;
   follower.server.syncs = 0;
@@ -97,13 +97,13 @@ TEST(SnapshotOnASlowDisk, is_synced_every_few_mebibytes) {
     follower.receive(offset);
     follower.server.settle();
   }
-  EXPECT_EQ(follower.server.syncs, 4U);
+  EXPECT_EQ(follower.server.syncs, 5U);
 
   CoreDriver leader = CoreDriver::leader({.entries_kept = 0});
   const LogIndex last = leader.commit(1);
   leader.syncs = 0;
   leader.snapshot(last, follower.state, state_bytes, chunk_bytes);
-  EXPECT_EQ(leader.syncs, 4U);
+  EXPECT_EQ(leader.syncs, 5U);
 }
 
 }  // namespace
