@@ -28,10 +28,11 @@ namespace raft::net::replica_cluster {
 struct Journal : StateMachine {
   std::vector<std::string> commands;
   bool can_restore = true;
+  std::size_t result_padding = 0;
 
   std::string apply(std::string_view command) override {
     commands.emplace_back(command);
-    return std::to_string(commands.size());
+    return std::to_string(commands.size()) + std::string(result_padding, ' ');
   }
   std::string query(std::string_view) const override { return std::to_string(commands.size()); }
   std::string snapshot() const override {

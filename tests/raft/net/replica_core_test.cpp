@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cstddef>
 #include <optional>
 #include <string>
 
@@ -112,6 +113,22 @@ TEST(ReplicaCore, performs_only_the_first_copy_of_an_attempt_for_its_term) {
   }
   cluster.run(10);
   EXPECT_THAT(cluster.processes.at(leader).journal.commands, testing::ElementsAre("tagged"));
+}
+
+TEST(ReplicaCore, forwards_only_as_many_commands_as_have_8_mib_of_results) {
+  Cluster cluster;
+  const ReplicaId leader = cluster.leader();
+  Cluster::Process& process = cluster.processes.at(leader);
+  process.journal.result_padding = 100'000;
+  std::size_t last = 0;
+  for (int i = 0; i < 400; ++i) last = cluster.submit(leader % 3 + 1, command("x"));
+  std::size_t most_at_leader = 0;
+  while (!cluster.calls[last]) {
+    cluster.run(1);
+    most_at_leader = std::max(most_at_leader, process.core->pending().count);
+  }
+  EXPECT_TRUE(cluster.wait(last));
+  EXPECT_LE(most_at_leader, 84U);
 }
 
 TEST(ReplicaCore, adds_a_member_that_catches_up_from_a_snapshot) {

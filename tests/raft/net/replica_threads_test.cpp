@@ -53,7 +53,6 @@ class Counter : public StreamingStateMachine {
   mutable Gate calls;
   mutable Gate views;
   std::atomic<std::uint64_t> padding = 0;
-  std::atomic<std::size_t> result_bytes = 0;
   std::atomic<bool> view_throws = false;
   mutable std::atomic<bool> changed_thread = false;
   std::atomic<int> restores = 0;
@@ -61,7 +60,7 @@ class Counter : public StreamingStateMachine {
   std::string apply(std::string_view command) override {
     enter();
     if (command == "slow") std::this_thread::sleep_for(25ms);
-    return std::to_string(++count_) + std::string(result_bytes, ' ');
+    return std::to_string(++count_);
   }
   std::string query(std::string_view /*request*/) const override {
     enter();
@@ -230,25 +229,6 @@ TEST_F(Threads, stop_although_requests_keep_coming) {
   send();
   replica.stop();
   EXPECT_TRUE(rejected_at_once);
-}
-
-// Together, the results exceed the limit of a connection's queue.
-TEST_F(Threads, return_many_large_results_to_a_follower) {
-  const ReplicaId leader = launch_three([](ReplicaOptions& given) {
-    given.election_timeout = 2s;
-    given.request_timeout = 300s;
-    given.entries_per_snapshot = 0;
-  });
-  for (auto& [id, counter] : counters) counter->result_bytes = 100'000;
-  std::atomic<int> succeeded = 0;
-  std::atomic<int> failed = 0;
-  for (int i = 0; i < 4000; ++i) {
-    replicas[leader % 3 + 1]->propose("x",
-                                      [&](const Result& one) { ++(one ? succeeded : failed); });
-  }
-  EXPECT_TRUE(eventually([&] { return succeeded + failed == 4000; }));
-  replicas.clear();
-  EXPECT_EQ(succeeded, 4000);
 }
 
 // Every hand-over between the threads happens here: to the standby thread and back, to the disk

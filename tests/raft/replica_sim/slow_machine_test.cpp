@@ -209,10 +209,11 @@ TEST_P(SlowMachines, SkipToSnapshotsSafelyDespiteOtherFaults) {
 // Adds replica 9 while the cluster applies 1,000 commands a second.
 net::Result add_under_load(Cluster& cluster, Replica& added) {
   std::optional<net::Result> result;
-  cluster.replicas.submit(cluster.leader(), {Kind::add_member, added.id, added.url},
+  Replica& at = cluster.leader();
+  cluster.replicas.submit(at, {Kind::add_member, added.id, added.url},
                           [&](const net::Result& outcome) { result = outcome; });
   while (!result) {
-    cluster.submit(cluster.leader(), Kind::propose, 10);
+    cluster.submit(at, Kind::propose, 10);
     cluster.run(10ms);
   }
   return *result;
