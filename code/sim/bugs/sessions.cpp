@@ -46,7 +46,7 @@ std::vector<Bug> bugs_of_sessions() {
                    "applies a delayed older command again.",
            .origin = "Dissertation section 6.3: the state machine tracks the latest serial number",
            .breaks = {"Snapshot Safety"},
-           .seeds = 112}),
+           .seeds = 128}),
       of_sessions<KeepsNextNumber>(
           {.name = "keeps-next-number",
            .parts = {"KeepsNextNumber"},
@@ -61,7 +61,7 @@ std::vector<Bug> bugs_of_sessions() {
                                             "session, so a retry is applied as a new command.",
                                     .origin = "apache/iotdb#11045, apache/ratis#915",
                                     .breaks = {"Snapshot Safety"},
-                                    .seeds = 36}),
+                                    .seeds = 7}),
       of_sessions<EndsByClock>({.name = "ends-by-clock",
                                 .parts = {"EndsByClock"},
                                 .does = "Each server expires idle sessions by its own clock.",
@@ -90,7 +90,7 @@ std::vector<Bug> bugs_of_sessions() {
                    "restores it expires different sessions than the others.",
            .origin = "Dissertation section 6.3: session expiry must be deterministic",
            .breaks = {"Snapshot Safety", "same stores"},
-           .seeds = 36}),
+           .seeds = 7}),
   };
 }
 

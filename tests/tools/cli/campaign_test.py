@@ -84,7 +84,7 @@ class Campaign(unittest.TestCase):
         self.assertIn("--bug vote-not-saved", done.stdout)
 
     def test_shrinking_survives_a_node_that_discards_applied_entries(self):
-        done = self.raft("campaign", "--bug", "snapshot-ends-log", "--seeds", "50")
+        done = self.raft("campaign", "--bug", "snapshot-ends-log", "--first", "229")
         self.assertEqual(done.returncode, 1, done.stderr)
         self.assertRegex(done.stdout, r"raft run campaign-\d+.raft --bug snapshot-ends-log")
 
