@@ -61,7 +61,7 @@ bool Dispatcher::should_forward_read(const PendingRequest& request) const {
 bool Dispatcher::can_attempt(RequestId id, const PendingRequest& request) {
   const std::optional<Origin>& origin = request.origin;
   if (origin && !(replica_.leads() && replica_.term() == origin->term)) {
-    pending_.retry(id, "no leader");
+    pending_.retry(id, "the leader changed");
   } else if (const auto& reason = leadership_.stopping(); reason && !origin) {
     pending_.finish(id, permanent_rejection(*reason));
   } else if (!replica_.leads() && replica_.is_removed(replica_.id())) {
