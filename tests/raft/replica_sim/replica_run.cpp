@@ -382,6 +382,7 @@ class Run {
     const Millis deadline = cluster_.now() + max_recovery;
     for (int settled = 0; settled < 10 && !report_.failure;) {
       run_to(next_poll_);
+      cluster_.update_stale_options();
       const auto what = unfinished();
       settled = what ? 0 : settled + 1;
       if (what && cluster_.now() >= deadline) {

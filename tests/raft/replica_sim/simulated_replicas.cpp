@@ -125,6 +125,21 @@ void SimulatedReplicas::submit(Replica& replica, net::Request request, Replica::
   schedule_turn(replica);
 }
 
+void SimulatedReplicas::update_stale_options() {
+  const net::Members current = leader() != nullptr ? leader()->members() : net::Members{};
+  for (Replica& replica : replicas_) {
+    if (!authenticates || !current.contains(replica.id) || !replica.running) continue;
+    if (!replica.listed.empty() || replica.core->status().leader) continue;
+    const auto is_current_peer = [&](const auto& known) {
+      return known.first != replica.id && current.contains(known.first);
+    };
+    if (std::ranges::any_of(replica.members(), is_current_peer)) continue;
+    replica.listed = current;
+    crash(replica, false);
+    start(replica);
+  }
+}
+
 bool SimulatedReplicas::boot(Machine& machine) {
   Replica& replica = replica_of(machine);
   const member::Settings& shared = settings().member;
@@ -144,6 +159,7 @@ bool SimulatedReplicas::boot(Machine& machine) {
                                        .entries_kept = shared.raft.entries_kept,
                                        .pacing = std::move(pacing),
                                        .address = replica.url,
+                                       .listed = replica.listed,
                                        .directory = "the directory",
                                        .admission = admission_settings(replica)},
                                       replica.disk);

@@ -34,6 +34,7 @@ struct Replica : Machine {
 
   std::uint64_t cluster = first_cluster;
   Configuration initial = {};
+  net::Members listed = {};  ///< its option `members`, from its next start
   std::unique_ptr<net::StateMachine> state = {};
   std::optional<net::MachineRunner> runner = {};
   std::optional<net::ReplicaCore> core = {};
@@ -88,6 +89,10 @@ class SimulatedReplicas final : public member_sim::Environment {
   }
   /// How many of Raft's frames have reached a replica of another cluster.
   std::uint64_t foreign_frames() const { return foreign_frames_; }
+
+  /// Once every peer that a member knows has left, it can accept no certificate. This applies the
+  /// manual's remedy: it restarts such a member with the current members in its options.
+  void update_stale_options();
 
   void shut_down(Machine& machine) override;
 
