@@ -200,7 +200,8 @@ class Run {
         if (was_applied) count("ambiguous writes applied");
       }
     }
-    const Linearizability found = check_linearizability(history);
+    // Callbacks wait behind a machine that hangs, so many operations can overlap.
+    const Linearizability found = check_linearizability(history, 50 * usual_search_limit);
     if (found.verdict == Verdict::linearizable) return;
     fail(Guarantee::strict_serializability, "{}", explanation(found));
   }
