@@ -53,7 +53,9 @@ class Run {
     for (const Machine* const founder : cluster_.machines()) added_.insert(founder->id);
     cluster_.turn_ended = [this](Replica& replica, const net::Members& before) {
       replica.blocks = replica.id % 2 == 0;
-      replica.snapshot_time = replica.restore_time = 10 * replica.max_call_time;
+      // Slow snapshots are a fault: a leader that is removed during one leaves outcomes unknown.
+      replica.snapshot_time = replica.restore_time =
+          must_succeed_ ? Millis(0) : 10 * replica.max_call_time;
       if (replica.members() != before) members_changed(replica, before);
     };
   }
