@@ -277,7 +277,7 @@ class Run {
     // The cluster may need the moved replica for a majority.
     if (all.empty()) all = members_known_to(*moving_);
     if (all.empty()) return;
-    Replica& at = *all[dice_.number(0, all.size() - 1)];
+    Replica& at = *all[moves_announced_++ % all.size()];  // in turn, as one may be unable to help
     if (std::ranges::count(all, moving_) == 0) moving_ = nullptr;
     if (moving_ == nullptr || !at.running) return;
     change(at, "move " + moving_->name, {Kind::add_member, moving_->id, moving_->url},
@@ -430,6 +430,7 @@ class Run {
   std::set<ReplicaId> retired_;        // acknowledged removals, and rejected additions
   std::map<ReplicaId, int> removals_;  // that may have succeeded
   Replica* moving_ = nullptr;          // until its new address is acknowledged
+  std::size_t moves_announced_ = 0;
   std::optional<Interruption> interruption_;
   std::map<ReplicaId, net::Members> before_interruption_;
 };
