@@ -17,6 +17,14 @@ raft_library(server FOLDERS storage wire server coordination PIECES ${pieces})
 target_link_libraries(raft-server PUBLIC raft-core)
 optimise_for_long_tests(raft-core raft-server)
 
+# raft::net and raft::testing share the replica, which needs neither Boost nor OpenSSL.
+raft_library(replica FOLDERS replica)
+target_link_libraries(raft-replica PUBLIC raft-server)
+raft_library(testing FOLDERS testing)
+target_link_libraries(raft-testing PUBLIC raft-replica)
+optimise(-O2 raft-replica)
+optimise(-O1 raft-testing)
+
 include(net/net.cmake)
 if(PROJECT_IS_TOP_LEVEL AND RAFT_NET_ONLY AND NOT TARGET raft-net)
   message(FATAL_ERROR "raft::net needs Boost's headers and OpenSSL 3. Install them (on Debian, "

@@ -51,9 +51,9 @@ class Pages(unittest.TestCase):
         self.assertCountEqual(arguments("plain-reference"), PROGRAM)
 
     def test_the_public_headers_are_those_in_the_manual(self):
-        rows = re.findall(r"(?m)^\| `raft/.*", read_page(ROOT / "docs/library.md"))
+        rows = re.findall(r"(?m)^\| `(?:raft|web)/.*", read_page(ROOT / "docs/library.md"))
         self.assertCountEqual(arguments("public-header"),
-                              re.findall(r"`(raft/\S+\.h)`", "".join(rows)))
+                              re.findall(r"`((?:raft|web)/\S+\.h)`", "".join(rows)))
 
     def test_a_folder_is_labelled_as_internals_and_not_as_a_chapter(self):
         for folder in arguments("headers"):

@@ -27,6 +27,7 @@ FOLDERS = {
         "directory",    # a replica's files, identity and recovery
         "transport",    # the event loop, TCP and TLS
         "net",          # raft::net's public headers, and the threads that join those three
+        "testing",      # raft::testing: replicas on a simulated clock, network and disk
     ],
     "analysis": [
         "text",         # bytes as text that fits a screen
@@ -60,6 +61,7 @@ FOLDERS = {
         "drawing",      # what the pages draw, from a trace
         "step_panel",   # one step of a run, with the code that ran
         "player",       # the page that plays a trace
+        "replay",       # raft::replay: a failure of raft::testing, in the player
         "live",         # the page that shows real members at work
         "exercise",     # an exercise in its page
         "playground",   # the page's face of the stage

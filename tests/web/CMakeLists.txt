@@ -1,4 +1,5 @@
 raft_tests(playground raft-playground)
+raft_tests(replay raft-replay)
 tests_use(raft-program raftd playground AREAS quick browser)
 tests_use(book AREAS browser)
 

@@ -63,7 +63,7 @@ static_assert(kinds.size() == std::variant_size_v<trace::What>);
 inline constexpr auto role_names =
     std::to_array<std::string_view>({"follower", "candidate", "leader"});
 inline constexpr auto entry_kinds =
-    std::to_array<std::string_view>({"command", "no_op", "configuration"});
+    std::to_array<std::string_view>({"command", "no_op", "configuration", "extension"});
 inline constexpr auto loss_reasons =
     std::to_array<std::string_view>({"lost", "cut", "receiver_down", "dropped"});
 inline constexpr auto outcomes = std::to_array<std::string_view>({"ok", "unknown", "refused"});

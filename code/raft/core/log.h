@@ -22,11 +22,12 @@
 
 namespace raft {
 
-/// What an entry is for. Only commands reach the state machine.
+/// What an entry is for. No-ops and configurations do not reach the state machine.
 enum class EntryKind : std::uint8_t {
   command,        ///< a client's command
   no_op,          ///< nothing: a new leader's first entry (paper section 8)
   configuration,  ///< the members of the cluster from here on (paper section 6)
+  extension,      ///< a command with a request ID, or a machine's version (wire/extension.h)
 };
 
 /// One entry: the term in which a leader received it, and its content.

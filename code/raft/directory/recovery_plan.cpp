@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/directory/incarnations_file.h"
+#include "raft/directory/verdict_file.h"
 #include "raft/replica/replica_membership.h"
 #include "raft/storage/manifest.h"
 #include "raft/storage/saved_state.h"
@@ -197,6 +198,10 @@ std::expected<Survivor, std::string> read_survivor(const DirectoryView& source,
                                                    const ReplicaOptions& options) {
   const auto identity = new_identity(options);
   if (!identity) return std::unexpected("invalid options: " + identity.error());
+  if (const auto sound = check_no_verdict(source.path, *source.root); !sound) {
+    return std::unexpected("recover from another survivor, because this one has diverged: " +
+                           sound.error());
+  }
   auto old = read_replica(source);
   if (!old) return std::unexpected(with_recovery_remedy(old.error()));
   const storage::LogOwner& owner = old->identity.owner;

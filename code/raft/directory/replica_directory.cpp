@@ -9,6 +9,7 @@
 #include "raft/directory/marker_file.h"
 #include "raft/directory/replica_files.h"
 #include "raft/directory/small_file.h"
+#include "raft/directory/verdict_file.h"
 #include "raft/replica/replica_admission.h"
 #include "raft/replica/replica_membership.h"
 
@@ -95,6 +96,7 @@ std::expected<ReplicaDirectory, std::string> ReplicaDirectory::open(const Replic
   const DirectoryView directory{path, &*root, found_log->get()};
   const auto stored = read_identity(directory);
   if (!stored) return std::unexpected(stored.error());
+  if (auto sound = check_no_verdict(path, *root); !sound) return std::unexpected(sound.error());
   const ReplicaIdentity identity = stored->value_or(ReplicaIdentity{owner, initial});
   const auto ready = stored->has_value() ? check_owner(directory, identity.owner, owner)
                                          : create_files(path, *root, identity);

@@ -2,7 +2,8 @@
 /// @file
 /// Decides whether a replica's directory may be used. It works on any disk, real or simulated. The
 /// directory has the files `replica`, `inventory` (directory/log_inventory.h), `incarnations` and
-/// `starts` (directory/record_files.h), and the subdirectory `log`.
+/// `starts` (directory/record_files.h), perhaps `diverged` (directory/verdict_file.h), and the
+/// subdirectory `log`.
 ///
 ///     replica := checksum:u32 version:u8 cluster:u64 id:u64 initial_configuration:byte*
 ///

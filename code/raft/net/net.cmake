@@ -5,9 +5,9 @@ if(NOT (OPENSSL_FOUND AND Threads_FOUND AND RAFT_ASIO_INCLUDE_DIR))
   message(STATUS "No raft::net: libboost-dev or libssl-dev is missing")
   return()
 endif()
-raft_library(net FOLDERS replica directory transport net)
+raft_library(net FOLDERS directory transport net)
 target_include_directories(raft-net SYSTEM PRIVATE ${RAFT_ASIO_INCLUDE_DIR})
-target_link_libraries(raft-net PUBLIC raft-server Threads::Threads PRIVATE OpenSSL::SSL)
+target_link_libraries(raft-net PUBLIC raft-replica Threads::Threads PRIVATE OpenSSL::SSL)
 
 # Asio is header-only, and the linker keeps one copy of each inline function. A program that uses
 # another Boost would get a mixture of the two and crash, so our copy has names of its own. Hidden
@@ -31,6 +31,6 @@ optimise(-O2 raft-net)
 # A unity build compiles two files: the transport, with Asio and OpenSSL, and the rest.
 set_target_properties(raft-net PROPERTIES UNITY_BUILD_MODE GROUP)
 get_target_property(net_sources raft-net SOURCES)
-set_source_files_properties(${net_sources} PROPERTIES UNITY_GROUP replica)
+set_source_files_properties(${net_sources} PROPERTIES UNITY_GROUP net)
 list(FILTER net_sources INCLUDE REGEX "/transport/[^/]+$")
 set_source_files_properties(${net_sources} PROPERTIES UNITY_GROUP transport)

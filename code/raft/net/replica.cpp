@@ -16,19 +16,16 @@
 #include "raft/directory/record_files.h"
 #include "raft/directory/replica_directory.h"
 #include "raft/directory/replica_files.h"
+#include "raft/directory/verdict_file.h"
 #include "raft/net/replica_options.h"
 #include "raft/net/replica_threads.h"
+#include "raft/replica/errors.h"
 #include "raft/replica/machine_runner.h"
-#include "raft/replica/pending_requests.h"
 #include "raft/replica/replica_core.h"
+#include "raft/replica/request.h"
 
 namespace raft::net {
 namespace {
-
-std::expected<void, Error> without_value(const Result& result) {
-  if (result) return {};
-  return std::unexpected(result.error());
-}
 
 std::string log_directory(const ReplicaOptions& options) { return options.directory + "/log"; }
 
@@ -78,6 +75,9 @@ std::expected<void, std::string> Replica::Impl::start(StateMachine& machine) {
   records_ = std::move(directory->records);
   settings->initial = directory->initial;
   settings->admission = records_->admission_settings();
+  settings->store_verdict = [this](const std::string& verdict) {
+    return write_verdict(verdict, records_->root());
+  };
 
   auto core = recover(*settings, machine, directory->log);
   if (!core) return std::unexpected(core.error());
@@ -102,6 +102,7 @@ std::expected<ReplicaCore, std::string> Replica::Impl::recover(
   if (const auto snapshot = core->initial_snapshot()) {
     if (const auto failure = runner_->restore(*snapshot)) return failed(*failure);
   }
+  core->machine_started(runner_->info());
 
   const auto recorded =
       record_log_end(options_.directory, settings.log.owner, records_->root(), log);
@@ -112,7 +113,8 @@ std::expected<ReplicaCore, std::string> Replica::Impl::recover(
 
 Result Replica::Impl::call(Request request) {
   if (threads_->is_own_thread()) {
-    return permanent_rejection(
+    return rejection(
+        Error::Cause::invalid,
         "a blocking call on the replica's own thread would deadlock; pass a callback instead");
   }
   std::promise<Result> promise;
@@ -180,6 +182,15 @@ void Replica::propose(std::string command, Callback done) {
                           std::move(done), /*blocking=*/false);
 }
 
+Result Replica::propose(CallOptions options, std::string command) {
+  return impl_->call(make_proposal(std::move(options), std::move(command)));
+}
+
+void Replica::propose(CallOptions options, std::string command, Callback done) {
+  impl_->threads().submit(make_proposal(std::move(options), std::move(command)), std::move(done),
+                          /*blocking=*/false);
+}
+
 Result Replica::read(std::string query) {
   return impl_->call({.kind = Request::Kind::read, .bytes = std::move(query)});
 }
@@ -189,12 +200,25 @@ void Replica::read(std::string query, Callback done) {
                           /*blocking=*/false);
 }
 
+Result Replica::read(const CallOptions& options, std::string query) {
+  return impl_->call(make_read(options, std::move(query)));
+}
+
+void Replica::read(const CallOptions& options, std::string query, Callback done) {
+  impl_->threads().submit(make_read(options, std::move(query)), std::move(done),
+                          /*blocking=*/false);
+}
+
 std::expected<void, Error> Replica::add_member(ReplicaId id, std::string address) {
   return without_value(impl_->call({Request::Kind::add_member, id, std::move(address)}));
 }
 
 std::expected<void, Error> Replica::remove_member(ReplicaId id) {
   return without_value(impl_->call({Request::Kind::remove_member, id}));
+}
+
+std::expected<void, Error> Replica::transfer_leadership(std::optional<ReplicaId> target) {
+  return without_value(impl_->call(make_transfer(target)));
 }
 
 ReplicaStatus Replica::status() { return impl_->threads().status(); }

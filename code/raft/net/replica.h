@@ -6,6 +6,7 @@
 #include <expected>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "raft/core/move_only_function.h"
@@ -46,12 +47,21 @@ class Replica {
   ///       });
   ///     }
   void propose(std::string command, Callback done);
+  /// Proposes with a request ID or a deadline. With an ID, the replica retries an unknown outcome
+  /// until the deadline, and you can safely retry it too.
+  Result propose(CallOptions options, std::string command);
+  /// The same without blocking.
+  void propose(CallOptions options, std::string command, Callback done);
 
   /// Returns the result of StateMachine::query() on a state that includes every command that
   /// completed before this call, on any replica (a linearizable read).
   Result read(std::string query);
   /// The same read without blocking.
   void read(std::string query, Callback done);
+  /// Reads with a deadline.
+  Result read(const CallOptions& options, std::string query);
+  /// The same without blocking.
+  void read(const CallOptions& options, std::string query, Callback done);
 
   /// Adds a voter, or changes a member's address. Start the new replica first, with
   /// ReplicaOptions::join. Returns once it has caught up and the change is committed.
@@ -59,6 +69,9 @@ class Replica {
   /// Removes a member, which may be the leader. Rejected if the leader cannot reach a majority of
   /// the remaining members. Stop the removed replica afterwards.
   std::expected<void, Error> remove_member(ReplicaId id);
+  /// Returns once `target` leads, or without one, once another voter has replaced the leader.
+  /// Commands wait meanwhile, for up to an election timeout if the transfer fails.
+  std::expected<void, Error> transfer_leadership(std::optional<ReplicaId> target = std::nullopt);
 
   /// Returns this replica's view of the cluster, without waiting for the state machine or a peer.
   ReplicaStatus status();

@@ -35,8 +35,9 @@ std::expected<ReplicaCore::Settings, std::string> to_settings(const ReplicaOptio
                            std::to_string(options.id));
   }
   if (options.directory.empty()) return std::unexpected("directory must not be empty");
-  for (const auto time : {options.heartbeat_interval, options.election_timeout,
-                          options.request_timeout, options.membership_timeout}) {
+  for (const auto time :
+       {options.heartbeat_interval, options.election_timeout, options.request_timeout,
+        options.membership_timeout, options.request_id_lifetime}) {
     if (time < 1ms || time > 24h) return std::unexpected("times must be from 1 ms to 24 hours");
   }
   if (options.election_timeout < 3 * options.heartbeat_interval) {
@@ -59,7 +60,10 @@ std::expected<ReplicaCore::Settings, std::string> to_settings(const ReplicaOptio
                  .max_queue_time = std::chrono::nanoseconds(options.request_timeout) / 20},
       .address = options.members.at(options.id),
       .listed = options.members,
-      .directory = absolute_path(options.directory)};
+      .directory = absolute_path(options.directory),
+      .tick = tick_interval(options),
+      .request_id_lifetime = options.request_id_lifetime,
+      .request_id_table_bytes = options.request_id_table_bytes};
 }
 
 const std::string& listen_address_of(const ReplicaOptions& options) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "raft/net/replica_options.h"
+#include "raft/replica/errors.h"
 #include "raft/transport/unlocked.h"
 
 namespace raft::net {
@@ -33,7 +34,7 @@ class Raised {
 // ---- Starting and stopping
 
 ReplicaThreads::ReplicaThreads(const ReplicaOptions& options, ReplicaCore core,
-                               const MachineRunner& runner)
+                               MachineRunner& runner)
     : options_(options),
       tick_interval_(tick_interval(options)),
       runner_(runner),
@@ -213,8 +214,9 @@ void ReplicaThreads::main_step(Lock& lock) {
 
   if (!stopping_ || !core_.stopped()) return;
   // Otherwise a thread that keeps calling could keep this one busy with rejections forever.
-  queue_.close({.message = replica_stopped, .permanent = true});
-  if (!queue_.empty() || core_.pending().count > 0 || standby_has_sockets_) return;
+  queue_.close(rejection(Error::Cause::stopped, replica_stopped).error());
+  if (!queue_.empty() || core_.pending().count > 0 || core_.has_work()) return;
+  if (standby_has_sockets_) return;
   finished_ = true;
   snapshot_changed_.notify_one();
 }

@@ -35,7 +35,7 @@ namespace raft::net {
 class ReplicaThreads {
  public:
   /// `options` and `runner` must outlive this object.
-  ReplicaThreads(const ReplicaOptions& options, ReplicaCore core, const MachineRunner& runner);
+  ReplicaThreads(const ReplicaOptions& options, ReplicaCore core, MachineRunner& runner);
   /// Calls stop().
   ~ReplicaThreads();
 
@@ -76,7 +76,7 @@ class ReplicaThreads {
 
   const ReplicaOptions& options_;
   const Clock::duration tick_interval_;
-  const MachineRunner& runner_;
+  MachineRunner& runner_;
   RequestQueue queue_;
   mutable std::mutex status_mutex_;
   ReplicaStatus status_;  // a copy, so that status() never waits for a turn

@@ -27,6 +27,9 @@ using Members = std::map<ReplicaId, std::string>;
 /// The largest command, query or forwarded result, in bytes.
 inline constexpr std::size_t max_command_bytes = std::size_t{16} << 20;
 
+/// The longest CallOptions::request_id, in bytes.
+inline constexpr std::size_t max_request_id_bytes = 255;
+
 /// Writes a line to standard error. It is the default of ReplicaOptions::log.
 void log_to_stderr(std::string_view message);
 
@@ -55,7 +58,7 @@ struct ReplicaOptions {
   /// A follower starts an election after one to two of these without a heartbeat. It must be at
   /// least three times `heartbeat_interval`.
   std::chrono::milliseconds election_timeout{1000};
-  /// The deadline of propose() and read().
+  /// The deadline of transfer_leadership(), and the default for propose() and read().
   std::chrono::milliseconds request_timeout{5000};
   /// The deadline of add_member() and remove_member().
   std::chrono::milliseconds membership_timeout{60'000};
@@ -71,6 +74,23 @@ struct ReplicaOptions {
   /// Listen beyond loopback without checking certificates. Any process that can reach the port can
   /// then act as a replica, and read or change the state.
   bool insecure = false;
+
+  /// A request ID that is proposed here is remembered for at least this long after it is applied.
+  std::chrono::milliseconds request_id_lifetime = std::chrono::minutes(10);
+  /// While this replica leads, new request IDs are rejected if the remembered ones take this much
+  /// memory. Each takes about 90 bytes, plus its own size and that of its result.
+  std::uint64_t request_id_table_bytes = std::uint64_t{256} << 20;
+};
+
+/// The settings of one call of Replica::propose() or Replica::read().
+struct CallOptions {
+  /// A command is applied at most once for each ID, and a repeat returns the first result. Use a
+  /// new ID for each operation, and the same one for its retries at any replica. Empty: no ID.
+  /// A read ignores it.
+  std::string request_id = {};
+  /// Replaces ReplicaOptions::request_timeout. A command that has not left for the log by then is
+  /// rejected. It is cut to 24 hours, and with a request ID to half of `request_id_lifetime`.
+  std::optional<std::chrono::milliseconds> timeout = {};
 };
 
 /// Why a request failed.
@@ -81,18 +101,37 @@ struct Error {
     unknown,   ///< The request may have taken effect, or may still. A retry can apply it twice.
   };
 
+  /// What went wrong, for a front end to map to a status code.
+  enum class Cause : std::uint8_t {
+    invalid,     ///< The request is too large, reuses a request ID, or is wrong in another way.
+    overloaded,  ///< A limit on requests, results or request IDs was reached.
+    no_leader,   ///< There was no leader to reach, or it changed.
+    timed_out,   ///< The deadline passed.
+    stopped,     ///< This replica has stopped, or was removed. Another one may serve the request.
+    not_ready,   ///< A member that the request needs is down, behind or not upgraded.
+  };
+
   Kind kind = Kind::rejected;  ///< Tells you whether a retry is safe.
   std::string message = {};    ///< The cause, for people to read.
   /// The request was rejected, and repeating it at this replica is pointless: the replica has
   /// stopped or was removed, or the request is invalid.
   bool permanent = false;
+  Cause cause = Cause::no_leader;  ///< Says nothing about the effect, so check `kind` too.
 
-  /// Compares all three fields.
+  /// Compares all fields.
   friend bool operator==(const Error&, const Error&) = default;
 };
 
 /// The state machine's result, or an error.
 using Result = std::expected<std::string, Error>;
+
+/// What a leader knows about a follower.
+struct FollowerStatus {
+  ReplicaId id = 0;               ///< A member, or a replica that is being added.
+  std::uint64_t match_index = 0;  ///< It is known to have stored the log up to here.
+  /// The time since its last reply, or nothing if it has not replied to this leader.
+  std::optional<std::chrono::milliseconds> last_contact = {};
+};
 
 /// One replica's view of the cluster, which can be out of date.
 struct ReplicaStatus {
@@ -104,6 +143,19 @@ struct ReplicaStatus {
   std::optional<std::string> stopped = {};
   /// Until a new cluster has formed: the initial members that have not met all others yet.
   std::vector<ReplicaId> waiting_for = {};
+
+  std::uint64_t commit_index = 0;    ///< The last entry that it knows to be committed.
+  std::uint64_t snapshot_index = 0;  ///< The last entry in its latest snapshot, or 0.
+  /// How many of the entries that its leader has committed it has yet to apply. Nothing while it
+  /// does not know, as without a leader.
+  std::optional<std::uint64_t> entries_behind = {};
+  std::vector<FollowerStatus> followers = {};  ///< Empty unless it leads.
+
+  std::uint32_t version = 0;  ///< The state machine's version in effect at `applied_index`.
+  /// If its machine declares a higher version: the members that are down, or declare a lower one.
+  std::vector<ReplicaId> version_held_back_by = {};
+  /// The running peers whose results differ from its own, each with the first such entry found.
+  std::map<ReplicaId, std::uint64_t> differs_from = {};
 };
 
 }  // namespace raft::net

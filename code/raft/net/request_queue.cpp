@@ -8,7 +8,7 @@ bool RequestQueue::push(Request request, Callback done, bool blocking) {
   std::unique_lock lock(mutex_);
   const Usage others = pending_ + queued_;
   const std::size_t size = request.bytes.size();
-  std::optional<Error> error = closed_ ? closed_ : check_limits(others, size);
+  std::optional<Error> error = closed_ ? closed_ : check_limits(others, request);
   if (error && (closed_ || blocking || others.count >= 2 * PendingRequests::max_count)) {
     lock.unlock();
     done(std::unexpected(*std::move(error)));

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "raft/core/command.h"
+#include "raft/core/log.h"
 #include "raft/core/roster.h"
 #include "raft/core/server_set.h"
 #include "raft/core/snapshot.h"
@@ -37,6 +38,7 @@ struct Ticket {
 struct Propose {
   std::span<const Command> commands;
   Ticket ticket = {};
+  EntryKind kind = EntryKind::command;  ///< or `extension`
 };
 
 /// An administrator wants these servers, and no others, to be the voters, and these to be learners.
@@ -54,6 +56,9 @@ struct Reconfigure {
 struct HoldPromotion {
   ServerSet servers;
 };
+
+/// A leader drops the change whose new voters are catching up, if there is one.
+struct AbandonChange {};
 
 /// A leader appends a no-op. In an idle cluster, only a write can reveal that its disk hangs.
 struct AppendNoOp {};

@@ -120,7 +120,10 @@ void Raft::tick_membership() {
     ++catch_up.ticks;
     if (catch_up.hopeless(timeout)) abandon = true;
   }
-  if (!abandon) return;
+  if (abandon) abandon_change();
+}
+
+void Raft::abandon_change() {
   forget_replaced_members(pending_change->next.roster);
   pending_change.reset();
   update_peers();

@@ -58,7 +58,7 @@ void Raft::handle(SnapshotCorrupt) { mark_snapshot_corrupt(); }
 // Every result goes into `answers`, with its ticket. A proposal's or a change's is known at once,
 // so a simple driver can read it from `answer` instead.
 void Raft::handle(const Propose& request) {
-  effects->answer = propose(request.commands);
+  effects->answer = propose(request.commands, request.kind);
   answer(request.ticket, effects->answer);
 }
 
@@ -73,6 +73,10 @@ void Raft::handle(const Reconfigure& request) {
 
 void Raft::handle(HoldPromotion request) {
   if (pending_change) pending_change->held = request.servers;
+}
+
+void Raft::handle(AbandonChange) {
+  if (pending_change) abandon_change();
 }
 
 void Raft::handle(const TransferLeadership& request) {

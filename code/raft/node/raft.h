@@ -177,6 +177,7 @@ struct Raft {
   void handle(const Read& request);
   void handle(const Reconfigure& request);
   void handle(HoldPromotion request);
+  void handle(AbandonChange);
   void handle(const TransferLeadership& request);
   void handle(const Written& report);
   void handle(const SnapshotTaken& report);
@@ -214,7 +215,7 @@ struct Raft {
 
   // ---- replication.cpp: log replication, flow control and committing
   Progress& progress(ServerId follower);
-  Answer propose(std::span<const Command> commands);
+  Answer propose(std::span<const Command> commands, EntryKind kind);
   bool is_backlogged() const;
   void append(EntryKind kind, const Command& command = {});
   void replicate(LogIndex first);
@@ -286,6 +287,7 @@ struct Raft {
   void continue_catch_up(ServerId server);
   void continue_change();
   void tick_membership();
+  void abandon_change();
   void finish_change();
   void read_configurations(LogIndex first);
   const ConfigurationEntry& configuration_at(LogIndex index) const;

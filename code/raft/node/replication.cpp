@@ -11,7 +11,7 @@ namespace raft {
 // ---- The leader appends entries
 
 // The commands are not committed yet, and may never be.
-Answer Raft::propose(std::span<const Command> commands) {
+Answer Raft::propose(std::span<const Command> commands, EntryKind kind) {
   using enum Refusal;
   if (!leads()) return refusal(not_leader);
   if (is_transferring()) return refusal(transfer_in_progress);
@@ -19,7 +19,7 @@ Answer Raft::propose(std::span<const Command> commands) {
   if (is_backlogged()) return refusal(too_much_uncommitted);  // rule: limit-uncommitted
 
   const LogIndex first = last_index().next();
-  for (const Command& command : commands) log.append({current_term, EntryKind::command, command});
+  for (const Command& command : commands) log.append({current_term, kind, command});
   if (!commands.empty()) replicate(first);
   return Accepted{.first = first, .last = last_index()};
 }

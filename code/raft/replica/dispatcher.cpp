@@ -1,5 +1,6 @@
 #include "raft/replica/dispatcher.h"
 
+#include <algorithm>
 #include <limits>
 #include <utility>
 
@@ -16,12 +17,27 @@ constexpr std::size_t max_bytes_in_flight = std::size_t{8} << 20;
 
 void Dispatcher::accept(Call& call, std::optional<Origin> origin) {
   const bool changes_members = call.request && is_change(*call.request);
-  std::uint64_t timeout =
-      changes_members ? replica_.settings.membership_timeout : replica_.settings.request_timeout;
-  // Only the leader knows why a change takes so long, so its error must arrive in time.
-  if (changes_members && origin) timeout -= timeout / 10;
-  const RequestId id = pending_.add(call, origin, replica_.now + timeout);
+  if (call.request && !origin) {
+    const auto lifetime = replica_.settings.request_id_lifetime;
+    call.request->id_lifetime_ms = static_cast<std::uint32_t>(lifetime.count());
+  }
+  const std::uint64_t timeout = call.request ? timeout_for(*call.request, origin.has_value()) : 0;
+  const RequestId id = pending_.add(call, origin, replica_.now, timeout);
   if (changes_members && !replica_.stopped()) peers_.note_change(id);
+}
+
+std::uint64_t Dispatcher::timeout_for(const Request& request, bool is_forwarded) const {
+  const ReplicaCore::Settings& settings = replica_.settings;
+  std::uint64_t timeout =
+      is_change(request) ? settings.membership_timeout : settings.request_timeout;
+  if (request.timeout_ms) timeout = replica_.ticks_for(*request.timeout_ms);
+  // The retries must end before the ID can expire.
+  if (!request.request_id.empty()) {
+    timeout = std::min(timeout, replica_.ticks_for(request.id_lifetime_ms / 2));
+  }
+  // Only the leader knows why a request takes so long, so its error must arrive in time.
+  if (is_forwarded && (is_change(request) || request.timeout_ms)) timeout -= timeout / 10;
+  return timeout;
 }
 
 // ---- Starting attempts
@@ -33,8 +49,9 @@ void Dispatcher::start_attempts() {
     const RequestId id = pending_.release_held();
     if (id == 0) break;
     // Under overload, every command would otherwise enter the log too late to get its result.
-    if (pending_.find(id)->deadline <= replica_.now + replica_.settings.request_timeout / 10) {
-      pending_.finish(id, rejection("timed out behind earlier requests"));
+    const PendingRequest& request = *pending_.find(id);
+    if (request.deadline <= replica_.now + (request.deadline - request.accepted_at) / 10) {
+      pending_.time_out(id, backlog_.behind());
     } else {
       attempt(id);
     }
@@ -60,18 +77,31 @@ bool Dispatcher::should_forward_read(const PendingRequest& request) const {
 // Otherwise it rejects the request, or lets it wait for a later tick.
 bool Dispatcher::can_attempt(RequestId id, const PendingRequest& request) {
   const std::optional<Origin>& origin = request.origin;
-  if (origin && !(replica_.leads() && replica_.term() == origin->term)) {
+  if (replica_.now >= request.deadline) {
+    pending_.time_out(id, backlog_.behind());
+  } else if (origin && !(replica_.leads() && replica_.term() == origin->term)) {
     pending_.retry(id, "the leader changed");
   } else if (const auto& reason = leadership_.stopping(); reason && !origin) {
-    pending_.finish(id, permanent_rejection(*reason));
+    pending_.finish(id, rejection(Cause::stopped, *reason));
   } else if (!replica_.leads() && replica_.is_removed(replica_.id())) {
-    pending_.finish(id, permanent_rejection("this replica was removed from the cluster"));
+    pending_.finish(id, rejection(Cause::stopped, "this replica was removed from the cluster"));
   } else if (const auto why = origin ? std::nullopt : peers_.reason_not_to_serve(request.request)) {
-    pending_.retry(id, *why);
+    pending_.retry(id, *why, Cause::not_ready);
   } else if (!replica_.knows_leader()) {
     pending_.retry(id, "no leader");
   } else {
-    return true;
+    return is_supported(id, request.request);
+  }
+  return false;
+}
+
+bool Dispatcher::is_supported(RequestId id, const Request& request) {
+  const auto obstacle = upgrades_.obstacle_to(request);
+  if (!obstacle) return true;
+  if (obstacle->may_pass) {
+    pending_.retry(id, obstacle->reason, Cause::not_ready);
+  } else {
+    pending_.finish(id, rejection(Cause::not_ready, obstacle->reason));
   }
   return false;
 }
@@ -87,10 +117,13 @@ void Dispatcher::attempt(RequestId id) {
     return pending_.retry(id, "the leader is unreachable");
   }
   if (is_local_read && !to_.reads.has_room()) {
-    return pending_.retry(id, "the state machine is far behind");
+    return pending_.retry(id, "the state machine is far behind", Cause::overloaded);
+  }
+  if (kind == Request::Kind::transfer_from && request->request.member == 0) {
+    request->request.member = replica_.leader();
   }
   std::size_t bytes = 0;
-  if (!is_local_read && !is_change(request->request)) {
+  if (kind == Request::Kind::propose || (kind == Request::Kind::read && is_forwarded)) {
     if (!has_room()) return pending_.hold(id);
     --room_;
     bytes = is_forwarded ? to_.forwarder.cost_of(request->request) : request->request.bytes.size();
@@ -108,8 +141,9 @@ void Dispatcher::attempt(RequestId id) {
   pending_.start_attempt(*request, bytes);
 
   if (is_forwarded) return to_.forwarder.send(id, *request);
-  if (kind == Request::Kind::propose) return to_.proposals.add(id, request->request.bytes);
+  if (kind == Request::Kind::propose) return to_.proposals.add(id, request->request);
   if (kind == Request::Kind::read) return to_.reads.add(id);
+  if (is_transfer(request->request)) return to_.transfers.serve(id);
   to_.changes.add(id);
 }
 
@@ -128,25 +162,38 @@ void Dispatcher::review(RequestId id, PendingRequest& request) {
   const bool is_read = request.request.kind == Request::Kind::read;
   const bool is_local = request.receiver == replica_.id();
   if (is_read && is_local && should_forward_read(request)) {
-    return pending_.retry(id, "the state machine is far behind");
+    return pending_.retry(id, "the state machine is far behind", Cause::overloaded);
   }
   if (request.state == State::readable) return;
+  const bool forwarded_id = !is_local && !request.request.request_id.empty();
+  const bool idempotent = is_read || is_transfer(request.request) || forwarded_id;
   // Entries do not name their request, so a replica recognizes only the commands that it appended.
   request.attempt.maybe_applied = is_change(request.request)
                                       ? replica_.configuration_index() > request.commit_index
-                                      : !is_read && !is_local;
-  switch (coordination::next_step(request.attempt, is_read, replica_)) {
+                                      : !idempotent && !is_local;
+  switch (coordination::next_step(request.attempt, idempotent, replica_)) {
     case coordination::NextStep::send:
+      if (forwarded_id) return pending_.lose_attempt(id, "the leader changed");
       return pending_.retry(id, "the leader changed");
     case coordination::NextStep::give_up:
       return await_former_leader(id, request);
     case coordination::NextStep::resend:
-      if (is_local || !replica_.can_reach_leader()) return;
-      request.attempt.sent_at = replica_.now;
-      return to_.forwarder.send(id, request);
+      if (!is_local && replica_.can_reach_leader()) resend(id, request);
+      return;
     case coordination::NextStep::wait:
       return;
   }
+}
+
+// The leader ignores a copy of an attempt that it has seen, so a copy cannot replace a lost
+// response. A request ID allows a new attempt.
+void Dispatcher::resend(RequestId id, PendingRequest& request) {
+  if (request.resent && !request.request.request_id.empty()) {
+    return pending_.lose_attempt(id, "no response from the leader", Cause::timed_out);
+  }
+  request.resent = true;
+  request.attempt.sent_at = replica_.now;
+  to_.forwarder.send(id, request);
 }
 
 // The former leader responds once it has applied the entry. That takes longer while it reports a
@@ -157,7 +204,7 @@ void Dispatcher::await_former_leader(RequestId id, PendingRequest& request) {
   if (may_respond || !request.orphaned_at) {
     request.orphaned_at = replica_.now;
   } else if (replica_.now - *request.orphaned_at >= replica_.timing().election_timeout_min) {
-    pending_.fail(id, "the leader changed before it responded");
+    pending_.lose_attempt(id, "the leader changed before it responded");
   }
 }
 

@@ -17,6 +17,8 @@
 #include "raft/replica/pending_requests.h"
 #include "raft/replica/proposals.h"
 #include "raft/replica/reads.h"
+#include "raft/replica/transfers.h"
+#include "raft/replica/upgrades.h"
 
 namespace raft::net {
 
@@ -29,16 +31,19 @@ class Dispatcher {
     Reads& reads;
     Forwarder& forwarder;
     MembershipChanges& changes;
+    Transfers& transfers;
   };
 
   Dispatcher(LocalReplica& replica, PendingRequests& pending, Destinations destinations,
-             Peers& peers, const Backlog& backlog, const Leadership& leadership)
+             Peers& peers, const Backlog& backlog, const Leadership& leadership,
+             const Upgrades& upgrades)
       : replica_(replica),
         pending_(pending),
         to_(destinations),
         peers_(peers),
         backlog_(backlog),
-        leadership_(leadership) {}
+        leadership_(leadership),
+        upgrades_(upgrades) {}
 
   void accept(Call& call, std::optional<Origin> origin);
   /// Starts an attempt for each request that can have one now.
@@ -48,11 +53,14 @@ class Dispatcher {
   void review_attempts();
 
  private:
+  std::uint64_t timeout_for(const Request& request, bool is_forwarded) const;
   bool has_room() const;
   bool should_forward_read(const PendingRequest& request) const;
   bool can_attempt(RequestId id, const PendingRequest& request);
+  bool is_supported(RequestId id, const Request& request);
   void attempt(RequestId id);
   void review(RequestId id, PendingRequest& request);
+  void resend(RequestId id, PendingRequest& request);
   void await_former_leader(RequestId id, PendingRequest& request);
 
   LocalReplica& replica_;
@@ -61,6 +69,7 @@ class Dispatcher {
   Peers& peers_;
   const Backlog& backlog_;
   const Leadership& leadership_;
+  const Upgrades& upgrades_;
   std::uint64_t room_ = 0;  // for commands in the log, in this turn
   std::vector<RequestId> ready_;
   std::uint64_t next_review_ = 0;  // a tick

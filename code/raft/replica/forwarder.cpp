@@ -19,7 +19,16 @@ constexpr std::size_t min_result_bytes = 1024;
 
 void Forwarder::send(RequestId id, const PendingRequest& request) {
   const AttemptTag tag = AttemptTag::make(request.attempt.term, id);
-  replica_.out.frames.emplace_back(request.receiver, encode_forward(tag.value, request.request));
+  const bool has_options = request.request.timeout_ms || !request.request.request_id.empty();
+  std::optional<std::uint32_t> timeout_ms;
+  if (has_options && replica_.speaks(request.receiver, extended_protocol)) {
+    const std::uint64_t left = request.deadline - std::min(request.deadline, replica_.now + 1);
+    timeout_ms = static_cast<std::uint32_t>(replica_.duration_of(left).count());
+  } else if (!request.request.request_id.empty()) {
+    return;  // the leader has been replaced by release 0.9, which would not know the ID
+  }
+  replica_.out.frames.emplace_back(request.receiver,
+                                   encode_forward(tag.value, request.request, timeout_ms));
 }
 
 void Forwarder::receive(ReplicaId sender, const ResponseFrame& response) {
@@ -38,19 +47,26 @@ void Forwarder::receive(ReplicaId sender, const ResponseFrame& response) {
     case ResponseFrame::Outcome::applied:
       return pending_.finish(id, std::move(bytes));
     case ResponseFrame::Outcome::rejected:
-      // The frame cannot say that a rejection is permanent, so repeat the leader's check.
-      if (is_change(request->request)) {
-        const auto plan = plan_change(replica_.configuration(), request->request);
-        if (!plan && plan.error() == bytes) return pending_.finish(id, permanent_rejection(bytes));
-      }
-      return pending_.finish(id, rejection(std::move(bytes)));
-    case ResponseFrame::Outcome::unknown:
+      return pending_.finish(id, rejection(cause_of_rejection(request->request, response), bytes));
+    case ResponseFrame::Outcome::unknown: {
+      const Cause cause = response.cause.value_or(Cause::timed_out);
       request->local = request->request.kind == Request::Kind::read;
-      if (request->local) return pending_.retry(id, bytes);
-      return pending_.finish(id, unknown_outcome(std::move(bytes)));
+      if (request->local) return pending_.retry(id, bytes, cause);
+      // A repeat would only return the same oversized result.
+      if (cause == Cause::overloaded) return pending_.finish(id, unknown_outcome(cause, bytes));
+      return pending_.lose_attempt(id, std::move(bytes), cause);
+    }
     case ResponseFrame::Outcome::retry:
-      return pending_.retry(id, bytes);
+      return pending_.retry(id, bytes, response.cause.value_or(Cause::no_leader));
   }
+}
+
+// A leader of release 0.9 sends no cause, so we repeat its check of a change.
+Cause Forwarder::cause_of_rejection(const Request& request, const ResponseFrame& response) const {
+  if (response.cause) return *response.cause;
+  if (!is_change(request)) return Cause::overloaded;
+  const auto plan = plan_change(replica_.configuration(), request);
+  return !plan && plan.error() == response.bytes ? Cause::invalid : Cause::not_ready;
 }
 
 // It ignores an attempt for an earlier term or run, because it may have accepted a copy then.
@@ -66,7 +82,7 @@ std::optional<Origin> Forwarder::accept(ReplicaId sender, const ForwardFrame& fr
       .origin = stirred(sender) ^ block, .request = sequence, .attempt = 1};
   const std::uint64_t oldest = sequence - std::min(sequence, max_reordering);
   if (!duplicates_.is_new(id, led_term_, oldest)) return std::nullopt;
-  return Origin{sender, frame.id, led_term_};
+  return Origin{sender, frame.id, led_term_, replica_.speaks(sender, extended_protocol)};
 }
 
 void Forwarder::poll() {

@@ -43,6 +43,8 @@ class Forwarder {
   // Until results arrive, they may be large. So the number of requests in flight starts small.
   static constexpr std::size_t initial_result_bytes = std::size_t{128} << 10;
 
+  Cause cause_of_rejection(const Request& request, const ResponseFrame& response) const;
+
   LocalReplica& replica_;
   PendingRequests& pending_;
   std::size_t expected_result_bytes_ = initial_result_bytes;

@@ -42,7 +42,7 @@ void Leadership::transfer_if_behind() {
   if (!successor) return;
   const std::uint64_t waiting = replica_.commit_index().value - replica_.applied_index().value;
   replica_.log("transferring the leadership to replica " +
-               std::to_string(replica_.node().roster().holder(*successor).value) +
+               std::to_string(replica_.id_in(*successor)) +
                ", because the state machine is slow, and " + std::to_string(waiting) +
                " entries are waiting for it");
 }
@@ -67,7 +67,7 @@ void Leadership::report_backlog(bool has_messages) {
   if (!broadcasts) return;
   if (notice.far_behind) next_broadcast_ = replica_.now + replica_.timing().heartbeat_interval;
   for (const ServerId slot : replica_.connected_slots()) {
-    const ReplicaId peer = replica_.node().roster().holder(slot).value;
+    const ReplicaId peer = replica_.id_in(slot);
     if (peer != leader) replica_.send(peer, notice);
   }
 }

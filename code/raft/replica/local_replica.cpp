@@ -18,6 +18,25 @@ bool LocalReplica::is_removed(ReplicaId replica) const {
   return coordination::was_removed(slot_of(replica), {replica}, committed_configuration());
 }
 
+ServerSet LocalReplica::current_peers() const {
+  const Configuration& latest =
+      node().pending_change ? node().pending_change->next : configuration();
+  return (latest.everyone() | committed_configuration().everyone()).without(slot());
+}
+
+std::chrono::milliseconds LocalReplica::duration_of(std::uint64_t ticks) const {
+  return std::chrono::floor<std::chrono::milliseconds>(settings.tick * ticks);
+}
+
+std::uint64_t LocalReplica::ticks_for(std::uint32_t milliseconds) const {
+  if (milliseconds == 0) return 0;
+  return static_cast<std::uint64_t>(std::chrono::milliseconds(milliseconds) / settings.tick) + 1;
+}
+
+void LocalReplica::note_role() {
+  if (leads() && std::exchange(led_term_, term()) != term()) led_since_ = now;
+}
+
 void LocalReplica::stop(std::string reason) {
   if (!stopped_) stopped_ = std::move(reason);
 }

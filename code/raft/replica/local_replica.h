@@ -3,6 +3,7 @@
 /// What all parts of a ReplicaCore share: its Raft server, its clock, its outputs, and its view of
 /// the leader and of its connections.
 
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -29,6 +30,7 @@ class LocalReplica final : public coordination::LocalServer {
   CoreOutputs server_out;  ///< until the end of the turn
   ReplicaCore::Outputs out;
   std::uint64_t now = 0;  ///< in ticks
+  MachineInfo machine;    ///< as of applied_index()
   coordination::SlowLinks links{settings.timing};
 
   const Raft& node() const { return server.node(); }
@@ -38,6 +40,17 @@ class LocalReplica final : public coordination::LocalServer {
   void applied(LogPosition last);
   const Configuration& committed_configuration() const;
   bool is_removed(ReplicaId replica) const;
+  ReplicaId id_in(ServerId slot) const { return node().roster().holder(slot).value; }
+  /// The other members, with one that is being added, and without one that has been removed.
+  ServerSet current_peers() const;
+
+  std::chrono::milliseconds duration_of(std::uint64_t ticks) const;
+  /// The ticks until a deadline that is this far away, counting the one in progress.
+  std::uint64_t ticks_for(std::uint32_t milliseconds) const;
+  /// Call it at the start of each turn.
+  void note_role();
+  /// The tick at which this leader first took a turn in its term.
+  std::uint64_t led_since() const { return led_since_; }
 
   void send(ReplicaId to, const auto& frame) { out.frames.emplace_back(to, encode(frame)); }
   void log(std::string line) { out.log.push_back(std::move(line)); }
@@ -60,6 +73,8 @@ class LocalReplica final : public coordination::LocalServer {
   bool is_connected(ReplicaId peer) const { return peer == id() || versions_.contains(peer); }
   /// Whether the peer is connected, in at least this version of the protocol.
   bool speaks(ReplicaId peer, std::uint32_t version) const;
+  /// The version of the protocol for each connected peer.
+  const std::map<ReplicaId, std::uint32_t>& connections() const { return versions_; }
   /// The peers, and not this replica.
   ServerSet connected_slots() const;
 
@@ -88,6 +103,8 @@ class LocalReplica final : public coordination::LocalServer {
 
  private:
   Term applied_term_ = node().snapshot.last.term;
+  Term led_term_;
+  std::uint64_t led_since_ = 0;
   std::optional<std::string> stopped_;
   ReplicaId leader_ = 0;  // the sender that the node last took for the leader
   // The connection to it has failed since its last heartbeat, so it may have restarted.

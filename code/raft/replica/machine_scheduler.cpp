@@ -21,11 +21,18 @@ std::optional<WorkKind> MachineScheduler::next() const {
 }
 
 std::optional<WorkKind> MachineScheduler::next_call() const {
+  if (leadership_has_changed()) return WorkKind::leadership;
   if (replica_.stopped()) return std::nullopt;
   if (replica_.server.snapshot_to_restore()) return WorkKind::restore;
   if (snapshots_.is_due()) return WorkKind::snapshot;
   if (has_entries() || reads_.has_queries()) return WorkKind::apply;
   return std::nullopt;
+}
+
+bool MachineScheduler::leadership_has_changed() const {
+  const bool leads =
+      replica_.leads() && replica_.applied_term() == replica_.term() && !replica_.stopped();
+  return leading_in_ != (leads ? std::optional(replica_.term()) : std::nullopt);
 }
 
 bool MachineScheduler::has_entries() const {
@@ -45,6 +52,10 @@ bool MachineScheduler::take(MachineWork& work) {
     work.snapshot = replica_.server.latest_snapshot();
     replica_.server.keep_snapshot_file();
   }
+  if (*kind == WorkKind::leadership) {
+    work.leads = !leading_in_;
+    leading_in_ = work.leads ? std::optional(replica_.term()) : std::nullopt;
+  }
   ran_callbacks_ = *kind == WorkKind::callbacks;
   running_ = true;
   backlog_.set_busy_since(replica_.now);
@@ -54,7 +65,13 @@ bool MachineScheduler::take(MachineWork& work) {
 // The log can change during the batch. A copy of an entry shares the bytes of its command.
 void MachineScheduler::take_entries(MachineWork& work) {
   const std::span<const Entry> ready = replica_.server.to_apply();
-  const auto batch = ready.first(std::min(ready.size(), entries_per_batch_.get()));
+  auto batch = ready.first(std::min(ready.size(), entries_per_batch_.get()));
+  // A new leader's machine learns that it leads before the first command of its term.
+  if (replica_.leads() && !leading_in_) {
+    const auto no_op = std::ranges::find(batch, replica_.term(), &Entry::term);
+    if (no_op != batch.end()) batch = {batch.begin(), no_op + 1};
+  }
+  work.first_index = replica_.applied_index().next();
   work.entries.assign(batch.begin(), batch.end());
   applicable_ = replica_.server.applicable_index();
 }
@@ -73,6 +90,11 @@ void MachineScheduler::finish(MachineWork& work) {
     backlog_.interrupted();
   }
   if (!replica_.stopped()) {
+    if (work.machine.version != replica_.machine.version) {
+      replica_.log("version " + std::to_string(work.machine.version) +
+                   " of the state machine is in effect");
+    }
+    replica_.machine = work.machine;
     if (work.kind == WorkKind::restore && !work.failure) finish_restore(work);
     if (!work.results.empty()) finish_entries(work);
     reads_.finish_queries(work.queries, work.answers);
@@ -86,6 +108,7 @@ void MachineScheduler::finish(MachineWork& work) {
   }
   work.entries.clear();
   work.results.clear();
+  work.checksums.clear();
   work.queries.clear();
   work.answers.clear();
 }
@@ -95,10 +118,12 @@ void MachineScheduler::finish_entries(MachineWork& work) {
   LogPosition last{.index = replica_.applied_index()};
   std::uint64_t commands = 0;
   for (std::size_t i = 0; i < count; ++i) {
-    if (work.entries[i].kind == EntryKind::command) ++commands;
+    const EntryKind kind = work.entries[i].kind;
+    if (kind == EntryKind::command || kind == EntryKind::extension) ++commands;
     last = {work.entries[i].term, last.index.next()};
     proposals_.applied(last, std::move(work.results[i]));
   }
+  comparison_.applied(work.first_index, work.checksums);
   entries_per_batch_.update(work.entries.size(), count);
   backlog_.applied({commands, work.apply_start, work.apply_end, last.index < applicable_});
   replica_.applied(last);

@@ -11,6 +11,7 @@
 #include "raft/replica/pending_requests.h"
 #include "raft/replica/proposals.h"
 #include "raft/replica/reads.h"
+#include "raft/replica/result_comparison.h"
 #include "raft/replica/snapshot_taker.h"
 
 namespace raft::net {
@@ -19,13 +20,15 @@ namespace raft::net {
 class MachineScheduler {
  public:
   MachineScheduler(LocalReplica& replica, PendingRequests& pending, Proposals& proposals,
-                   Reads& reads, Backlog& backlog, SnapshotTaker& snapshots)
+                   Reads& reads, Backlog& backlog, SnapshotTaker& snapshots,
+                   ResultComparison& comparison)
       : replica_(replica),
         pending_(pending),
         proposals_(proposals),
         reads_(reads),
         backlog_(backlog),
-        snapshots_(snapshots) {}
+        snapshots_(snapshots),
+        comparison_(comparison) {}
 
   /// The kind of the next batch, if there is one.
   std::optional<MachineWork::Kind> next() const;
@@ -44,6 +47,7 @@ class MachineScheduler {
   };
 
   std::optional<MachineWork::Kind> next_call() const;
+  bool leadership_has_changed() const;
   bool has_entries() const;
   void take_entries(MachineWork& work);
   void finish_entries(MachineWork& work);
@@ -55,6 +59,8 @@ class MachineScheduler {
   Reads& reads_;
   Backlog& backlog_;
   SnapshotTaker& snapshots_;
+  ResultComparison& comparison_;
+  std::optional<Term> leading_in_;  // as the state machine has been told
   bool running_ = false;
   bool ran_callbacks_ = false;  // in the previous batch
   LogIndex applicable_;         // when the running batch was taken

@@ -24,7 +24,7 @@ class MembershipChanges::QueuedChange final : public coordination::ChangeRequest
     previous_configuration_ = replica_.configuration_index();
     const auto next = plan_change(current, request_);
     if (next) return coordination::ChangePlan{.next = *next};
-    finish(permanent_rejection(next.error()));
+    finish(rejection(Cause::invalid, next.error()));
     return std::nullopt;
   }
   // A new replica restores a snapshot much faster than it applies a long log.
@@ -39,11 +39,11 @@ class MembershipChanges::QueuedChange final : public coordination::ChangeRequest
   }
   void reject(coordination::ChangeError error) override {
     if (error == coordination::ChangeError::unhealthy) {
-      return finish(rejection(describe_lost_quorum(request_)));
+      return finish(rejection(Cause::not_ready, describe_lost_quorum(request_)));
     }
     // The node gives up after ten election timeouts, but the caller has a deadline of its own.
     if (is_pending() && owner_.new_replica_responds()) return owner_.add(id_);
-    finish(rejection(owner_.describe_catch_up(request_)));
+    finish(rejection(Cause::not_ready, owner_.describe_catch_up(request_)));
   }
   void started() override {
     owner_.started_ = StartedChange{id_, previous_configuration_, request_.member};
@@ -73,13 +73,27 @@ void MembershipChanges::add(RequestId id) { queue_.add(std::make_unique<QueuedCh
 // machine, so that it can serve, and lead, as soon as add_member() returns.
 void MembershipChanges::note_reply(ReplicaId sender) {
   if (!replica_.node().pending_change) return;
-  replica_.server.handle(HoldPromotion{lagging_.slots(replica_.now)});
+  ServerSet held = lagging_.slots(replica_.now);
+  for (const CatchUp& joining : replica_.node().pending_change->new_voters) {
+    if (upgrades_.obstacle_to_joining(replica_.id_in(joining.server))) held.add(joining.server);
+  }
+  replica_.server.handle(HoldPromotion{held});
   if (started_ && started_->member == sender) started_->replied_at = replica_.now;
 }
 
 void MembershipChanges::poll() {
+  reject_outdated_replica();
   settle();  // before the next change can replace the configuration
   queue_.poll();
+}
+
+void MembershipChanges::reject_outdated_replica() {
+  const auto& change = replica_.node().pending_change;
+  if (!change || change->new_voters.empty()) return;
+  const auto obstacle = upgrades_.obstacle_to_joining(replica_.id_in(change->new_voters[0].server));
+  if (!obstacle || obstacle->may_pass) return;
+  replica_.server.handle(AbandonChange{});
+  if (started_) pending_.finish(started_->id, rejection(Cause::not_ready, obstacle->reason));
 }
 
 void MembershipChanges::settle() {
@@ -95,6 +109,7 @@ void MembershipChanges::settle() {
     request->reason.clear();
   } else if (node.pending_change && (started_->replied_at || request->reason.empty())) {
     request->reason = describe_catch_up(request->request);
+    request->cause = Cause::not_ready;
   }
 }
 

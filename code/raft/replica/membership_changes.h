@@ -12,6 +12,7 @@
 #include "raft/replica/local_replica.h"
 #include "raft/replica/pending_requests.h"
 #include "raft/replica/snapshot_taker.h"
+#include "raft/replica/upgrades.h"
 
 namespace raft::net {
 
@@ -19,11 +20,12 @@ namespace raft::net {
 class MembershipChanges {
  public:
   MembershipChanges(LocalReplica& replica, PendingRequests& pending, Leadership& leadership,
-                    SnapshotTaker& snapshots)
+                    SnapshotTaker& snapshots, const Upgrades& upgrades)
       : replica_(replica),
         pending_(pending),
         lagging_(leadership.lagging()),
         snapshots_(snapshots),
+        upgrades_(upgrades),
         queue_(replica, leadership.probe(), leadership.successor()) {}
 
   /// Queues a request that is in flight.
@@ -44,6 +46,7 @@ class MembershipChanges {
     std::optional<std::uint64_t> replied_at = {};  // a tick
   };
 
+  void reject_outdated_replica();
   bool new_replica_responds() const;
   std::string describe_catch_up(const Request& request) const;
 
@@ -51,6 +54,7 @@ class MembershipChanges {
   PendingRequests& pending_;
   const LaggingFollowers& lagging_;
   SnapshotTaker& snapshots_;
+  const Upgrades& upgrades_;
   coordination::ChangeQueue queue_;
   std::optional<StartedChange> started_;  // the latest
 };

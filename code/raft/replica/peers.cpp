@@ -60,7 +60,7 @@ bool Peers::may_receive(const Message& message) {
   // A peer that asks for votes has no leader, perhaps because it rejects the leader's certificate.
   const ReplicaId sender = message.from_member.value;
   const bool has_no_leader = message.is<RequestPreVote>() || message.is<RequestVote>();
-  if (has_no_leader && replica_.speaks(sender, members_frame_version)) {
+  if (has_no_leader && replica_.speaks(sender, extended_protocol)) {
     replica_.send(sender, MembersFrame{known_members()});
   }
   return true;

@@ -5,49 +5,46 @@ namespace {
 
 using State = PendingRequest::State;
 
-std::string encode_response(std::uint64_t tag, const Result& result) {
+std::string encode_failure(const Origin& origin, ResponseFrame::Outcome outcome,
+                           std::string_view reason, Cause cause) {
+  // For the follower's caller, a leader that has stopped is only a missing leader.
+  if (cause == Cause::stopped) cause = Cause::no_leader;
+  ResponseFrame frame{origin.tag, outcome, reason};
+  if (origin.knows_causes) frame.cause = cause;
+  return encode(frame);
+}
+
+std::string encode_response(const Origin& origin, const Result& result) {
   using enum ResponseFrame::Outcome;
   if (!result) {
     const auto outcome = result.error().kind == Error::Kind::rejected ? rejected : unknown;
-    return encode(ResponseFrame{tag, outcome, result.error().message});
+    return encode_failure(origin, outcome, result.error().message, result.error().cause);
   }
-  if (result->size() <= max_command_bytes) return encode(ResponseFrame{tag, applied, *result});
-  return encode(ResponseFrame{tag, unknown, "the result is too large to return from the leader"});
+  if (result->size() <= max_command_bytes) {
+    return encode(ResponseFrame{origin.tag, applied, *result});
+  }
+  return encode_failure(origin, unknown, "the result is too large to return from the leader",
+                        Cause::overloaded);
 }
 
-std::string describe_timeout(const PendingRequest& request, bool behind) {
-  if (request.state == State::held || request.state == State::readable) {
-    return "timed out behind earlier requests";
-  }
-  if (!request.reason.empty()) return "timed out: " + request.reason;
-  if (request.state == State::waiting) return "timed out: no leader";
-  return behind ? "timed out while the state machine was applying earlier commands"
-                : "timed out: no response from the leader or from a majority";
+Error too_large(const std::string& what, std::size_t size, std::size_t limit) {
+  return rejection(Cause::invalid, what + " has " + std::to_string(size) +
+                                       " bytes, and the limit is " + std::to_string(limit))
+      .error();
 }
 
 }  // namespace
 
-Result rejection(std::string message) {
-  return std::unexpected(Error{Error::Kind::rejected, std::move(message)});
-}
-
-Result permanent_rejection(std::string message) {
-  return std::unexpected(Error{Error::Kind::rejected, std::move(message), /*permanent=*/true});
-}
-
-Result unknown_outcome(std::string message) {
-  return std::unexpected(Error{Error::Kind::unknown, std::move(message)});
-}
-
-std::optional<Error> check_limits(Usage others, std::size_t size) {
-  if (size > max_command_bytes) {
-    return Error{.message = "the request has " + std::to_string(size) +
-                            " bytes, and the limit is " + std::to_string(max_command_bytes),
-                 .permanent = true};
+std::optional<Error> check_limits(Usage others, const Request& request) {
+  const std::size_t size = request.bytes.size();
+  if (size > max_command_bytes) return too_large("the request", size, max_command_bytes);
+  if (request.request_id.size() > max_request_id_bytes) {
+    return too_large("the request ID", request.request_id.size(), max_request_id_bytes);
   }
   if (others.count >= PendingRequests::max_count ||
       others.bytes + size > PendingRequests::max_bytes) {
-    return Error{.message = "too many pending requests; retry when earlier ones have finished"};
+    return Error{.message = "too many pending requests; retry when earlier ones have finished",
+                 .cause = Cause::overloaded};
   }
   return std::nullopt;
 }
@@ -55,20 +52,22 @@ std::optional<Error> check_limits(Usage others, std::size_t size) {
 // ---- Accepting
 
 // The callback moves last, so that it is not lost if memory runs out.
-RequestId PendingRequests::add(Call& call, std::optional<Origin> origin, std::uint64_t deadline) {
+RequestId PendingRequests::add(Call& call, std::optional<Origin> origin, std::uint64_t now,
+                               std::uint64_t timeout) {
   if (!call.request) {
     complete(call.done, call.blocking, std::unexpected(call.request.error()));
     return 0;
   }
   const std::size_t size = call.request->bytes.size();
-  std::optional<Error> error = check_limits(usage(), size);
+  std::optional<Error> error = check_limits(usage(), *call.request);
   const RequestId id = records_.add();
   PendingRequest& added = *find(id);
   added.request = *std::move(call.request);
   added.done = std::exchange(call.done, nullptr);
   added.blocking = call.blocking;
   added.origin = origin;
-  added.deadline = deadline;
+  added.accepted_at = now;
+  added.deadline = now + timeout;
   bytes_ += size;
   if (error) {
     finish(id, std::unexpected(*std::move(error)));
@@ -121,6 +120,7 @@ RequestId PendingRequests::renew(RequestId id) {
 void PendingRequests::start_attempt(PendingRequest& request, std::size_t bytes) {
   request.state = State::in_flight;
   request.reason.clear();
+  request.resent = false;
   request.bytes = bytes;
   bytes_in_flight_ += bytes;
 }
@@ -132,17 +132,27 @@ void PendingRequests::end_attempt(PendingRequest& request) {
 }
 
 // A forwarded request goes back to its origin, which has the caller's deadline.
-void PendingRequests::retry(RequestId id, std::string_view reason) {
+void PendingRequests::retry(RequestId id, std::string_view reason, Cause cause) {
   PendingRequest* const request = find(id);
   if (request == nullptr) return;
   if (const auto& origin = request->origin) {
-    const ResponseFrame response{origin->tag, ResponseFrame::Outcome::retry, reason};
-    out_.responses.emplace_back(origin->replica, encode(response));
+    out_.responses.emplace_back(
+        origin->replica, encode_failure(*origin, ResponseFrame::Outcome::retry, reason, cause));
     return remove(id);
   }
   end_attempt(*request);
   request->reason = reason;
+  request->cause = cause;
   retrying_.push_back(id);
+}
+
+void PendingRequests::lose_attempt(RequestId id, std::string reason, Cause cause) {
+  PendingRequest& request = *find(id);
+  if (request.request.request_id.empty() || request.origin) {
+    return finish(id, unknown_outcome(cause, std::move(reason)));
+  }
+  request.uncertain = true;
+  retry(id, reason, cause);
 }
 
 // ---- Results
@@ -150,8 +160,11 @@ void PendingRequests::retry(RequestId id, std::string_view reason) {
 void PendingRequests::finish(RequestId id, Result result) {
   PendingRequest* const request = find(id);
   if (request == nullptr) return;
+  if (!result && request->uncertain) {
+    result = unknown_outcome(result.error().cause, std::move(result.error().message));
+  }
   if (const auto& origin = request->origin) {
-    out_.responses.emplace_back(origin->replica, encode_response(origin->tag, result));
+    out_.responses.emplace_back(origin->replica, encode_response(*origin, result));
   } else {
     complete(request->done, request->blocking, std::move(result));
   }
@@ -170,17 +183,33 @@ void PendingRequests::take_callbacks(std::vector<Completion>& callbacks) {
   callback_bytes_ = 0;
 }
 
-void PendingRequests::fail(RequestId id, const std::string& reason, bool permanent) {
+void PendingRequests::fail(RequestId id, std::string reason, Cause cause) {
   const PendingRequest& request = *find(id);
-  if (request.state == State::in_flight && request.request.kind != Request::Kind::read) {
-    return finish(id, unknown_outcome(reason));
+  const bool has_left = request.state == State::in_flight;
+  // The leader has no record of a transfer that it has started, so any attempt may have done that.
+  const bool may_take_effect = is_transfer(request.request)
+                                   ? request.receiver != 0
+                                   : has_left && request.request.kind != Request::Kind::read;
+  finish(id, may_take_effect ? unknown_outcome(cause, std::move(reason))
+                             : rejection(cause, std::move(reason)));
+}
+
+void PendingRequests::time_out(RequestId id, bool behind) {
+  const PendingRequest& request = *find(id);
+  if (request.state == State::held || request.state == State::readable) {
+    return fail(id, "timed out behind earlier requests", Cause::overloaded);
   }
-  finish(id, permanent ? permanent_rejection(reason) : rejection(reason));
+  if (!request.reason.empty()) return fail(id, "timed out: " + request.reason, request.cause);
+  if (request.state == State::waiting) return fail(id, "timed out at once", Cause::timed_out);
+  fail(id,
+       behind ? "timed out while the state machine was applying earlier commands"
+              : "timed out: no response from the leader or from a majority",
+       Cause::timed_out);
 }
 
 void PendingRequests::tick(std::uint64_t now, bool behind) {
   records_.for_each([&](RequestId id, const PendingRequest& request) {
-    if (now >= request.deadline) fail(id, describe_timeout(request, behind));
+    if (now >= request.deadline) time_out(id, behind);
   });
   while (!held_.empty() && find(held_.front()) == nullptr) held_.pop_front();
   ready_.insert(ready_.end(), retrying_.begin(), retrying_.end());
@@ -191,7 +220,7 @@ void PendingRequests::fail_all(const std::string& reason) {
   records_.for_each([&](RequestId id, const PendingRequest& request) {
     const bool had_no_effect = request.state == State::waiting || request.state == State::held;
     if (request.origin && had_no_effect) return retry(id, "the leader has stopped");
-    fail(id, reason, /*permanent=*/true);
+    fail(id, reason, Cause::stopped);
   });
   ready_.clear();
   retrying_.clear();

@@ -13,27 +13,22 @@
 #include <vector>
 
 #include "raft/coordination/forwarding.h"
+#include "raft/replica/errors.h"
 #include "raft/replica/id_table.h"
 #include "raft/replica/replica_core.h"
 #include "raft/replica/replica_message.h"
 
 namespace raft::net {
 
-/// The result of a request that had no effect, and may succeed if it is repeated.
-Result rejection(std::string message);
-/// The result of a request that had no effect, and would be rejected again.
-Result permanent_rejection(std::string message);
-/// The result of a request that may have taken effect.
-Result unknown_outcome(std::string message);
-
-/// Returns the error for a request of `size` bytes, if it would exceed a limit beside `others`.
-std::optional<Error> check_limits(Usage others, std::size_t size);
+/// Returns the error for a request that would exceed a limit beside `others`.
+std::optional<Error> check_limits(Usage others, const Request& request);
 
 /// The follower that forwarded a request.
 struct Origin {
   ReplicaId replica = 0;
   std::uint64_t tag = 0;  ///< the AttemptTag to copy into the response
   Term term = {};         ///< the only one in which the request may be appended
+  bool knows_causes = false;
 };
 
 /// A request, who waits for it, and where it is.
@@ -49,11 +44,16 @@ struct PendingRequest {
   Callback done = {};  ///< empty if it has an origin
   bool blocking = false;
   std::optional<Origin> origin = {};
-  std::uint64_t deadline = 0;  ///< a tick
+  std::uint64_t accepted_at = 0;  ///< a tick
+  std::uint64_t deadline = 0;     ///< a tick
 
   State state = State::waiting;
   /// A read that must not be forwarded, because its result is too large for a frame.
   bool local = false;
+  /// An earlier attempt may have taken effect, so the request can no longer be rejected.
+  bool uncertain = false;
+  bool resent = false;             ///< the latest attempt
+  Cause cause = Cause::no_leader;  ///< of `reason`
   /// Why the last attempt failed, or what an addition in flight is waiting for.
   std::string reason = {};
   std::uint64_t addition = 0;  ///< its key in PendingRequests::additions(), or 0
@@ -79,7 +79,7 @@ class PendingRequests {
   PendingRequests(RequestId last_id, ReplicaCore::Outputs& out) : out_(out), records_(last_id) {}
 
   /// Rejects the request at once if it exceeds a limit. Returns its ID.
-  RequestId add(Call& call, std::optional<Origin> origin, std::uint64_t deadline);
+  RequestId add(Call& call, std::optional<Origin> origin, std::uint64_t now, std::uint64_t timeout);
   /// Null if the request has finished.
   PendingRequest* find(RequestId id) { return records_.find(id); }
   /// Null unless that attempt is still in flight.
@@ -104,11 +104,13 @@ class PendingRequests {
   /// These two ignore requests that have finished.
   void finish(RequestId id, Result result);
   /// The attempt had no effect. The next one follows after a tick.
-  void retry(RequestId id, std::string_view reason);
-  /// The request has no result, so it is unknown or rejected, depending on where it is.
-  void fail(RequestId id, const std::string& reason, bool permanent = false);
-  /// Fails the requests that are past their deadline.
+  void retry(RequestId id, std::string_view reason, Cause cause = Cause::no_leader);
+  /// The attempt may have taken effect. Only a command with a request ID gets another.
+  void lose_attempt(RequestId id, std::string reason, Cause cause = Cause::no_leader);
+  /// The request's deadline has passed.
   /// @param behind  whether the state machine has a backlog, which explains a timeout
+  void time_out(RequestId id, bool behind);
+  /// Does that for all requests that are past their deadline.
   void tick(std::uint64_t now, bool behind);
   /// For a replica that has stopped.
   void fail_all(const std::string& reason);
@@ -124,6 +126,7 @@ class PendingRequests {
   void take_callbacks(std::vector<Completion>& callbacks);
 
  private:
+  void fail(RequestId id, std::string reason, Cause cause);
   void complete(Callback& done, bool blocking, Result result);
   void end_attempt(PendingRequest& request);
   void remove(RequestId id);

@@ -20,18 +20,23 @@ struct ReplicaCore::Parts {
   // The IDs start at a random number, so that a response from before a restart matches none.
   PendingRequests pending{AttemptTag{stirred(replica.settings.log.salt)}.sequence() / 2,
                           replica.out};
-  Proposals proposals{replica, pending};
+  Upgrades upgrades{replica};
+  ProgressTracker progress{replica};
+  ResultComparison comparison{replica};
+  Proposals proposals{replica, pending, upgrades};
   Reads reads{replica, pending};
   Forwarder forwarder{replica, pending};
   Backlog backlog{replica};
   SnapshotTaker snapshots{replica};
   SnapshotFetcher fetcher{replica, backlog, snapshots};
-  MachineScheduler machine{replica, pending, proposals, reads, backlog, snapshots};
+  MachineScheduler machine{replica, pending, proposals, reads, backlog, snapshots, comparison};
   Leadership leadership{replica, backlog};
-  MembershipChanges changes{replica, pending, leadership, snapshots};
+  MembershipChanges changes{replica, pending, leadership, snapshots, upgrades};
+  Transfers transfers{replica, pending, progress, leadership.successor()};
   Peers peers{replica, pending};
-  Dispatcher dispatcher{replica, pending, {proposals, reads, forwarder, changes},
-                        peers,   backlog, leadership};
+  Dispatcher dispatcher{replica, pending, {proposals, reads, forwarder, changes, transfers},
+                        peers,   backlog, leadership,
+                        upgrades};
   CommitNotices commit_notices;
 
   std::uint64_t last_turn = 0;      // a tick
@@ -65,6 +70,8 @@ std::optional<Snapshot> ReplicaCore::initial_snapshot() const {
   return latest != Snapshot{} ? std::optional(latest) : std::nullopt;
 }
 
+void ReplicaCore::machine_started(const MachineInfo& machine) { parts_->replica.machine = machine; }
+
 ReplicaCore::ReplicaCore(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
 ReplicaCore::ReplicaCore(ReplicaCore&&) noexcept = default;
 ReplicaCore::~ReplicaCore() = default;
@@ -84,6 +91,7 @@ void ReplicaCore::proceed() {
 }
 
 void ReplicaCore::Parts::take_turn() {
+  replica.note_role();
   leadership.poll();
   dispatcher.start_attempts();
   changes.poll();
@@ -104,6 +112,7 @@ void ReplicaCore::Parts::take_turn() {
   changes.settle();
   dispatcher.review_attempts();
   forwarder.poll();
+  progress.poll();
   if (const auto file = replica.server.take_corrupt_snapshot()) {
     replica.log("snapshot " + *file + " is corrupt and will be replaced; check the disk");
   }
@@ -137,6 +146,8 @@ void ReplicaCore::tick() {
   parts_->peers.tick();
   parts_->pending.tick(++replica.now, parts_->backlog.behind());
   parts_->reads.tick();
+  parts_->upgrades.tick();
+  parts_->comparison.tick();
   parts_->leadership.probe().tick();
 }
 
@@ -183,6 +194,12 @@ bool ReplicaCore::receive(ReplicaId sender, std::string_view frame) {
     parts.fetcher.serve(sender, *request);
   } else if (const auto* const offer = std::get_if<SnapshotOffer>(&*decoded)) {
     parts.fetcher.receive(*offer);
+  } else if (const auto* const version = std::get_if<VersionFrame>(&*decoded)) {
+    parts.upgrades.receive(sender, *version);
+  } else if (const auto* const wanted = std::get_if<ChecksumRequest>(&*decoded)) {
+    parts.comparison.serve(sender, *wanted);
+  } else if (const auto* const checksums = std::get_if<ChecksumResponse>(&*decoded)) {
+    parts.comparison.receive(sender, *checksums);
   } else {
     parts.peers.receive(sender, std::get<MembersFrame>(*std::move(decoded)));
   }
@@ -197,6 +214,7 @@ bool ReplicaCore::Parts::receive(ReplicaId sender, std::string_view datagram) {
   Message& message = decoded->message;
   message.from_member = {sender};
   message.to_member = {replica.id()};
+  progress.receive(sender, message);
   if (message.is<AppendEntries>() && backlog.full() && !fetcher.needs_entries()) {
     message.body = coordination::heartbeat_at(replica.node().log, replica.commit_index());
   }
@@ -266,6 +284,7 @@ void ReplicaCore::end_snapshot(std::optional<std::string> failure) {
 
 bool ReplicaCore::stopped() const { return parts_->replica.stopped().has_value(); }
 Usage ReplicaCore::pending() const { return parts_->pending.usage(); }
+const Raft& ReplicaCore::node() const { return parts_->replica.node(); }
 
 ReplicaStatus ReplicaCore::status() const {
   const Configuration& members = parts_->replica.configuration();
@@ -286,9 +305,12 @@ void ReplicaCore::Parts::describe_progress(ReplicaStatus& status) {
   const ReplicaId leader = replica.leader();
   status.leader = leader != 0 && !replica.stopped() ? std::optional(leader) : std::nullopt;
   status.term = replica.term().value;
-  status.applied_index = replica.applied_index().value;
+  progress.describe(status);
   status.stopped = replica.stopped();
   status.waiting_for = peers.admission().missing_founders();
+  status.version = replica.machine.version;
+  status.version_held_back_by = upgrades.held_back_by();
+  status.differs_from = comparison.differs_from();
 }
 
 }  // namespace raft::net

@@ -6,9 +6,11 @@
 ///
 /// This class only passes each input to the part that handles it, and runs the parts in order.
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <expected>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -21,6 +23,7 @@
 #include "raft/membership/configuration.h"
 #include "raft/net/replica_types.h"
 #include "raft/net/state_machine.h"
+#include "raft/node/raft.h"
 #include "raft/node/setup.h"
 #include "raft/replica/machine_work.h"
 #include "raft/replica/pacing.h"
@@ -70,6 +73,11 @@ class ReplicaCore {
     Members listed = {};
     std::string directory = {};  ///< for messages
     coordination::Admission::Settings admission = {};
+    std::chrono::microseconds tick = std::chrono::milliseconds(10);
+    std::chrono::milliseconds request_id_lifetime = std::chrono::minutes(10);
+    std::uint64_t request_id_table_bytes = std::uint64_t{256} << 20;
+    /// Durably records why a replica that has diverged must not start again.
+    std::function<std::expected<void, std::string>(const std::string&)> store_verdict = {};
   };
 
   /// A peer that has connected, or has sent another announcement.
@@ -97,10 +105,12 @@ class ReplicaCore {
     std::vector<std::string> log = {};
   };
 
-  /// Recovers from the disk. Before any input, restore initial_snapshot(), if there is one.
+  /// Recovers from the disk. Before any input, restore initial_snapshot(), if there is one, and
+  /// call machine_started().
   static std::expected<ReplicaCore, std::string> start(const Settings& settings,
                                                        const storage::DiskReader& disk);
   std::optional<Snapshot> initial_snapshot() const;
+  void machine_started(const MachineInfo& machine);
   ReplicaCore(ReplicaCore&&) noexcept;
   ~ReplicaCore();
 
@@ -163,6 +173,8 @@ class ReplicaCore {
   void update_status(ReplicaStatus& copy);
   /// The requests whose callers have not been told the result yet.
   Usage pending() const;
+  /// For a simulation to record.
+  const Raft& node() const;
 
  private:
   struct Parts;

@@ -1,5 +1,7 @@
 #include "raft/replica/replica_message.h"
 
+#include <utility>
+
 #include "raft/core/roster.h"
 #include "raft/replica/replica_membership.h"
 #include "raft/storage/encoding.h"
@@ -13,6 +15,45 @@ constexpr std::uint8_t response_tag = 2;
 constexpr std::uint8_t members_tag = 3;
 constexpr std::uint8_t snapshot_request_tag = 4;
 constexpr std::uint8_t snapshot_offer_tag = 5;
+constexpr std::uint8_t forward_with_options_tag = 6;
+constexpr std::uint8_t version_tag = 7;
+constexpr std::uint8_t checksum_request_tag = 8;
+constexpr std::uint8_t checksum_response_tag = 9;
+
+constexpr unsigned cause_shift = 4;
+
+std::optional<ForwardFrame> decode_forward(storage::Decoder& in, bool has_options) {
+  ForwardFrame frame{in.u64(), {Request::Kind{in.u8()}, in.u64()}};
+  Request& request = frame.request;
+  if (has_options) {
+    request.timeout_ms = in.u32();
+    request.id_lifetime_ms = in.u32();
+    request.request_id = in.bytes(in.u8());
+  }
+  request.bytes = in.rest();
+  if (in.failed() || request.kind > Request::Kind::transfer_from) return std::nullopt;
+  return frame;
+}
+
+std::optional<ResponseFrame> decode_response(storage::Decoder& in) {
+  ResponseFrame frame{.id = in.u64()};
+  const unsigned both = in.u8();
+  frame.outcome = static_cast<ResponseFrame::Outcome>(both % (1U << cause_shift));
+  if (const unsigned cause = both >> cause_shift)
+    frame.cause = static_cast<Error::Cause>(cause - 1);
+  frame.bytes = in.rest();
+  const bool is_known =
+      frame.outcome <= ResponseFrame::Outcome::retry && frame.cause <= Error::Cause::not_ready;
+  return !in.failed() && is_known ? std::optional(frame) : std::nullopt;
+}
+
+std::optional<ChecksumResponse> decode_checksums(storage::Decoder& in) {
+  ChecksumResponse response{ServerSet::from_bits(in.u64()), {in.u64()}};
+  response.checksums.resize(in.rest().size() / sizeof(std::uint32_t));
+  for (std::uint32_t& checksum : response.checksums) checksum = in.u32();
+  if (in.failed() || !in.rest().empty()) return std::nullopt;
+  return response;
+}
 
 std::optional<BacklogNotice> decode_notice(const ResponseFrame& frame) {
   using enum ResponseFrame::Outcome;
@@ -43,13 +84,20 @@ std::string encode(const RaftFrame& frame) {
   return bytes;
 }
 
-std::string encode_forward(RequestId id, const Request& request) {
+std::string encode_forward(RequestId id, const Request& request,
+                           std::optional<std::uint32_t> timeout_ms) {
   std::string bytes;
   storage::Encoder out(bytes);
-  out.u8(forward_tag);
+  out.u8(timeout_ms ? forward_with_options_tag : forward_tag);
   out.u64(id);
   out.u8(static_cast<std::uint8_t>(request.kind));
   out.u64(request.member);
+  if (timeout_ms) {
+    out.u32(*timeout_ms);
+    out.u32(request.id_lifetime_ms);
+    out.u8(static_cast<std::uint8_t>(request.request_id.size()));
+    out.bytes(request.request_id);
+  }
   out.bytes(request.bytes);
   return bytes;
 }
@@ -59,7 +107,8 @@ std::string encode(const ResponseFrame& frame) {
   storage::Encoder out(bytes);
   out.u8(response_tag);
   out.u64(frame.id);
-  out.u8(static_cast<std::uint8_t>(frame.outcome));
+  const unsigned cause = frame.cause ? 1U + std::to_underlying(*frame.cause) : 0U;
+  out.u8(static_cast<std::uint8_t>(std::to_underlying(frame.outcome) | cause << cause_shift));
   out.bytes(frame.bytes);
   return bytes;
 }
@@ -95,19 +144,44 @@ std::string encode(const SnapshotOffer& offer) {
   return bytes;
 }
 
+std::string encode(const VersionFrame& frame) {
+  std::string bytes;
+  storage::Encoder out(bytes);
+  out.u8(version_tag);
+  out.u32(frame.version);
+  return bytes;
+}
+
+std::string encode(const ChecksumRequest& request) {
+  std::string bytes;
+  storage::Encoder out(bytes);
+  out.u8(checksum_request_tag);
+  out.u64(request.first.value);
+  out.u32(request.count);
+  return bytes;
+}
+
+std::string encode(const ChecksumResponse& response) {
+  std::string bytes;
+  storage::Encoder out(bytes);
+  out.u8(checksum_response_tag);
+  out.u64(response.agrees_with.bits());
+  out.u64(response.first.value);
+  for (const std::uint32_t checksum : response.checksums) out.u32(checksum);
+  return bytes;
+}
+
 std::optional<ReplicaFrame> decode_replica_frame(std::string_view bytes) {
   storage::Decoder in(bytes);
   const std::uint8_t tag = in.u8();
   if (tag == raft_tag && !in.failed()) return RaftFrame{in.rest()};
-  if (tag == forward_tag) {
-    ForwardFrame frame{in.u64(), {Request::Kind{in.u8()}, in.u64(), std::string(in.rest())}};
-    if (!in.failed() && frame.request.kind <= Request::Kind::read) return frame;
+  if (tag == forward_tag || tag == forward_with_options_tag) {
+    return decode_forward(in, tag == forward_with_options_tag);
   }
   if (tag == response_tag) {
-    const ResponseFrame frame{in.u64(), ResponseFrame::Outcome{in.u8()}, in.rest()};
-    if (in.failed() || frame.outcome > ResponseFrame::Outcome::retry) return std::nullopt;
-    if (frame.id != 0) return frame;
-    return decode_notice(frame);
+    const auto frame = decode_response(in);
+    if (!frame || frame->id != 0) return frame;
+    return decode_notice(*frame);
   }
   if (tag == members_tag) return decode_members(in.rest());
   if (tag == snapshot_request_tag) {
@@ -118,6 +192,15 @@ std::optional<ReplicaFrame> decode_replica_frame(std::string_view bytes) {
     const SnapshotOffer offer{{in.u64()}};
     if (!in.failed() && in.rest().empty()) return offer;
   }
+  if (tag == version_tag) {
+    const VersionFrame frame{in.u32()};
+    if (!in.failed() && in.rest().empty()) return frame;
+  }
+  if (tag == checksum_request_tag) {
+    const ChecksumRequest request{{in.u64()}, in.u32()};
+    if (!in.failed() && in.rest().empty()) return request;
+  }
+  if (tag == checksum_response_tag) return decode_checksums(in);
   return std::nullopt;
 }
 

@@ -8,8 +8,14 @@
 ///            | 3:u8 roster                                      (core/roster.h; from version 3)
 ///            | 4:u8 min_index:u64 max_index:u64 offset:u64      (a SnapshotRequest; likewise)
 ///            | 5:u8 index:u64                                   (a SnapshotOffer; likewise)
+///            | 6:u8 request:u64 kind:u8 member:u64 timeout_ms:u32 id_lifetime_ms:u32
+///                   size:u8 request_id bytes:byte*              (frame 1 with options; likewise)
+///            | 7:u8 version:u32                                 (a VersionFrame; likewise)
+///            | 8:u8 first:u64 count:u32                         (a ChecksumRequest; likewise)
+///            | 9:u8 agrees_with:u64 first:u64 checksum:u32*     (a ChecksumResponse; likewise)
 ///
-/// `request` is an AttemptTag, which the leader copies into its response.
+/// `request` is an AttemptTag, which the leader copies into its response. From version 3, the high
+/// four bits of `outcome` are 0, or 1 plus an Error::Cause.
 ///
 /// A response to request 0 is a BacklogNotice. Its outcome is `retry` while the sender is
 /// far behind, and its bytes are `applied` as a u64.
@@ -19,30 +25,20 @@
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
+#include "raft/core/server_set.h"
 #include "raft/core/vocabulary.h"
 #include "raft/net/replica_types.h"
+#include "raft/replica/request.h"
 
 namespace raft::net {
 
 using RequestId = std::uint64_t;
 
-/// From this version of the handshake on, a replica accepts a MembersFrame.
-inline constexpr std::uint32_t members_frame_version = 3;
-/// The same for a SnapshotRequest and a SnapshotOffer.
-inline constexpr std::uint32_t snapshot_request_version = 3;
-
-struct Request {
-  enum class Kind : std::uint8_t { propose, add_member, remove_member, read };
-
-  Kind kind = Kind::propose;
-  ReplicaId member = 0;    ///< to add or remove
-  std::string bytes = {};  ///< the command, the address or the query
-};
-
-inline bool is_change(const Request& request) {
-  return request.kind == Request::Kind::add_member || request.kind == Request::Kind::remove_member;
-}
+/// From this version of the handshake on, a replica accepts the frames above 2, requests for a
+/// transfer, and EntryKind::extension. Release 0.9 has version 2.
+inline constexpr std::uint32_t extended_protocol = 3;
 
 /// Identifies one attempt at a request, and binds it to the leader's term. It consists of a set
 /// bit, the lowest 15 bits of the term, and 48 bits of the attempt's RequestId.
@@ -75,6 +71,7 @@ struct ResponseFrame {
   RequestId id = 0;
   Outcome outcome = Outcome::applied;
   std::string_view bytes = {};  ///< the result or the reason
+  std::optional<Error::Cause> cause = {};
 };
 
 /// A replica sends these while its state machine is far behind, and one more when that ends.
@@ -101,17 +98,41 @@ struct SnapshotOffer {
   LogIndex index = {};
 };
 
-using ReplicaFrame = std::variant<RaftFrame, ForwardFrame, ResponseFrame, BacklogNotice,
-                                  MembersFrame, SnapshotRequest, SnapshotOffer>;
+/// The version that the sender's state machine declares (replica/upgrades.h).
+struct VersionFrame {
+  std::uint32_t version = 0;
+};
+
+/// Asks a peer for the checksums of some entries' results (replica/result_comparison.h).
+struct ChecksumRequest {
+  LogIndex first = {};
+  std::uint32_t count = 0;
+};
+
+/// Those of them that the peer has.
+struct ChecksumResponse {
+  ServerSet agrees_with = {};  ///< the peers that respond to the sender, and have not differed
+  LogIndex first = {};
+  std::vector<std::uint32_t> checksums = {};
+};
+
+using ReplicaFrame =
+    std::variant<RaftFrame, ForwardFrame, ResponseFrame, BacklogNotice, MembersFrame,
+                 SnapshotRequest, SnapshotOffer, VersionFrame, ChecksumRequest, ChecksumResponse>;
 
 std::string encode(const RaftFrame& frame);
 /// Encodes a ForwardFrame, without first copying the request into one.
-std::string encode_forward(RequestId id, const Request& request);
+/// @param timeout_ms  the time that is left; without one, the request's options are left out
+std::string encode_forward(RequestId id, const Request& request,
+                           std::optional<std::uint32_t> timeout_ms = std::nullopt);
 std::string encode(const ResponseFrame& frame);
 std::string encode(const BacklogNotice& notice);
 std::string encode(const MembersFrame& frame);
 std::string encode(const SnapshotRequest& request);
 std::string encode(const SnapshotOffer& offer);
+std::string encode(const VersionFrame& frame);
+std::string encode(const ChecksumRequest& request);
+std::string encode(const ChecksumResponse& response);
 /// Accepts any bytes, and returns nothing if they are malformed. The result refers to `bytes`.
 std::optional<ReplicaFrame> decode_replica_frame(std::string_view bytes);
 

@@ -24,7 +24,7 @@ void SnapshotFetcher::poll() {
 }
 
 void SnapshotFetcher::ask() {
-  if (!replica_.speaks(replica_.leader(), snapshot_request_version)) return;
+  if (!replica_.speaks(replica_.leader(), extended_protocol)) return;
   if (transfer_) {
     const LogIndex last = transfer_->snapshot.last.index;
     replica_.send(replica_.leader(), SnapshotRequest{last, last, transfer_->received});
@@ -65,7 +65,8 @@ void SnapshotFetcher::receive(const SnapshotOffer& offer) {
 bool SnapshotFetcher::begin(const Snapshot& snapshot) {
   const bool is_ahead = snapshot.last.index > replica_.applied_index();
   if (!is_ahead || taker_.has_file() || !replica_.node().log.holds(snapshot.last)) return false;
-  if (!replica_.server.begin_snapshot(snapshot.last.index, snapshot.size)) return false;
+  auto& server = replica_.server;
+  if (!server.begin_snapshot(snapshot.last.index, snapshot.size, snapshot.extended)) return false;
   transfer_ = Transfer{snapshot};
   return true;
 }

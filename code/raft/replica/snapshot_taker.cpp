@@ -70,7 +70,8 @@ void SnapshotTaker::begin(SnapshotView view, bool was_slow) {
   is_slow_ = was_slow;
   replica_.out.view = std::move(view);
   has_view_ = true;
-  has_file_ = !replica_.stopped() && replica_.server.begin_snapshot(replica_.applied_index(), {});
+  has_file_ = !replica_.stopped() && replica_.server.begin_snapshot(replica_.applied_index(), {},
+                                                                    replica_.machine.extended);
   draw_share();
 }
 

@@ -92,9 +92,11 @@ class ServerCore {
 
   /// Appends all the commands or none, and returns the position of the first. A command has been
   /// committed if the entry that is later applied at its index has this term.
-  std::expected<LogPosition, Refused> propose(std::span<const Command> commands,
-                                              Ticket ticket = {}) {
-    if (!step(Propose{commands, ticket})) return std::unexpected(Refused{Refusal::not_leader, {}});
+  std::expected<LogPosition, Refused> propose(std::span<const Command> commands, Ticket ticket = {},
+                                              EntryKind kind = EntryKind::command) {
+    if (!step(Propose{commands, ticket, kind})) {
+      return std::unexpected(Refused{Refusal::not_leader, {}});
+    }
     const auto own = std::ranges::find(effects_.answers, ticket, &Answered::ticket);
     ensure(own != effects_.answers.end(), "a node that answers a proposal at once");
     const Answer answer = own->answer;
@@ -209,11 +211,14 @@ class ServerCore {
   }
   /// Starts the file for the state after the entry at `last`, which need not have been applied
   /// here. Without a size, the file grows with each chunk.
-  bool begin_snapshot(LogIndex last, std::optional<std::uint64_t> size) {
+  /// @param extended  see Snapshot::extended
+  bool begin_snapshot(LogIndex last, std::optional<std::uint64_t> size, bool extended = false) {
     if (!can_snapshot(last)) return false;
     std::uint64_t bytes_after = 0;
     for (const Entry& entry : entries(last, applied_)) bytes_after += entry_bytes(entry);
-    snapshots_.begin(*node_.snapshot_after(last), size, bytes_after);
+    Snapshot snapshot = *node_.snapshot_after(last);
+    snapshot.extended = extended;
+    snapshots_.begin(std::move(snapshot), size, bytes_after);
     return true;
   }
   /// False again when the file is durable, or when the leader's snapshot has made it useless.

@@ -89,7 +89,7 @@ class RecordReader {
   Entry entry() {
     const Term term{in_.u64()};
     const std::uint8_t kind = in_.u8();
-    if (kind > static_cast<std::uint8_t>(EntryKind::configuration)) {
+    if (kind > static_cast<std::uint8_t>(EntryKind::extension)) {
       wrong_ = "unknown entry type";
     }
     const std::uint32_t size = in_.u32();

@@ -12,13 +12,19 @@ namespace {
 
 constexpr std::string_view snapshot_magic = "raft-snp";
 constexpr std::string_view snapshot_ending = ".snapshot";
+// It has the same layout, but keeps release 0.9 from passing such a state to a state machine.
+constexpr std::uint32_t extended_version = 2;
+
+bool is_known_snapshot_version(std::uint32_t version) {
+  return version == format_version || version == extended_version;
+}
 
 std::string header_fields(const SnapshotHeader& header) {
   std::string bytes;
   Encoder out(bytes);
   const Snapshot& snapshot = header.snapshot;
   out.bytes(snapshot_magic);
-  out.u32(format_version);
+  out.u32(snapshot.extended ? extended_version : format_version);
   out.u64(header.owner.cluster);
   out.u64(header.owner.member);
   out.u64(snapshot.last.term.value);
@@ -72,7 +78,7 @@ std::uint64_t snapshot_header_size(std::string_view file) {
 
 bool snapshot_of_another_version(std::string_view file) {
   return file.size() >= sector_size && file.starts_with(snapshot_magic) &&
-         Decoder(file.substr(snapshot_magic.size())).u32() != format_version;
+         !is_known_snapshot_version(Decoder(file.substr(snapshot_magic.size())).u32());
 }
 
 std::expected<SnapshotHeader, std::string> decode_snapshot_header(std::string_view file) {
@@ -80,10 +86,10 @@ std::expected<SnapshotHeader, std::string> decode_snapshot_header(std::string_vi
   if (!file.starts_with(snapshot_magic)) return std::unexpected("it is not a snapshot");
   Decoder in(file.substr(snapshot_magic.size()));
   const std::uint32_t version = in.u32();
-  if (version != format_version) {
+  if (!is_known_snapshot_version(version)) {
     return std::unexpected("it was written in version " + std::to_string(version) +
-                           " of the format; this program knows version " +
-                           std::to_string(format_version));
+                           " of the format; this program knows versions up to " +
+                           std::to_string(extended_version));
   }
   SnapshotHeader header{.owner = {.cluster = in.u64(), .member = in.u64()}};
   Snapshot& snapshot = header.snapshot;
@@ -93,6 +99,7 @@ std::expected<SnapshotHeader, std::string> decode_snapshot_header(std::string_vi
   snapshot.members = Command(in.bytes(in.u32()));
   snapshot.size = in.u64();
   snapshot.checksum = in.u32();
+  snapshot.extended = version == extended_version;
   const std::uint32_t checksum = in.u32();
   if (in.failed() || checksum != crc32c(header_fields(header))) {
     return std::unexpected("its header is corrupt");

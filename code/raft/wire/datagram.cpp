@@ -13,7 +13,9 @@ namespace raft::wire {
 namespace {
 
 constexpr std::size_t checksum_size = 4;
-static_assert(std::variant_size_v<Message::Body> <= 256, "a kind of message fits into one byte");
+// Added to the kind of an InstallSnapshot for Snapshot::extended, so that release 0.9 rejects it.
+constexpr std::uint8_t extended_flag = 128;
+static_assert(std::variant_size_v<Message::Body> <= extended_flag, "a kind leaves the flag free");
 
 std::string checksum_of(std::string_view datagram) {
   std::string checksum;
@@ -62,11 +64,24 @@ constexpr auto readers_of(const std::variant<Bodies...>*) {
 }
 constexpr auto readers = readers_of(static_cast<const Message::Body*>(nullptr));
 
+std::uint8_t kind_of(const Message::Body& body) {
+  const auto* const chunk = std::get_if<InstallSnapshot>(&body);
+  const bool extended = chunk != nullptr && chunk->snapshot->extended;
+  return static_cast<std::uint8_t>(body.index() + (extended ? extended_flag : 0));
+}
+
 std::expected<Message::Body, std::string> read_body(std::uint8_t kind, std::string_view fields) {
-  if (kind >= readers.size()) return unreadable("there is no kind " + std::to_string(kind));
+  const std::size_t index = kind % extended_flag;
+  if (index >= readers.size()) return unreadable("there is no kind " + std::to_string(kind));
   FieldReader in(fields);
-  Message::Body body = readers[kind](in);
+  Message::Body body = readers[index](in);
   if (!in.wrong().empty()) return unreadable(in.wrong());
+  if (kind < extended_flag) return body;
+  auto* const chunk = std::get_if<InstallSnapshot>(&body);
+  if (chunk == nullptr) return unreadable("there is no kind " + std::to_string(kind));
+  Snapshot snapshot = *chunk->snapshot;
+  snapshot.extended = true;
+  chunk->snapshot = std::move(snapshot);
   return body;
 }
 
@@ -80,7 +95,7 @@ std::string encode(const Datagram& datagram, std::string prefix) {
   storage::Encoder out(bytes);
   out.u32(0);  // the checksum, once the rest is there
   out.u8(format_version);
-  out.u8(static_cast<std::uint8_t>(message.body.index()));
+  out.u8(kind_of(message.body));
   out.u8(message.from.value);
   out.u8(message.to.value);
   out.u64(datagram.cluster);

@@ -99,7 +99,7 @@ class FieldReader {
   void read(LogPosition& position) { read(position.term), read(position.index); }
   void read(Entry& entry) {
     read(entry.term);
-    entry.kind = EntryKind{one_of(3, "an entry is of no kind that there is")};
+    entry.kind = EntryKind{one_of(4, "an entry is of no kind that there is")};
     read(entry.command);
   }
   void read(Entries& entries) {

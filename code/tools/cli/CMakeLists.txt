@@ -69,8 +69,8 @@ include(mine/mine.cmake)
 
 # The simulation of whole members is a program of its own, so that `raft` need not wait for it.
 add_executable(raft-member-sim EXCLUDE_FROM_ALL member_sim/main.cpp console/as_typed.cpp
-  console/program_errors.cpp console/refuse.cpp files/installation.cpp files/player_page.cpp
-  files/program_path.cpp files/whole_file.cpp)
+  console/program_errors.cpp console/refuse.cpp files/installation.cpp files/program_path.cpp
+  files/whole_file.cpp ../../web/player/player_page.cpp)
 target_link_libraries(raft-member-sim PRIVATE raft-member-simulation raft-member-switchable
   raft-player CLI11::CLI11)
 target_compile_definitions(raft-member-sim PRIVATE RAFT_VERSION="${PROJECT_VERSION}"

@@ -86,7 +86,7 @@ piece(console
   tools/cli/console/program_errors.cpp tools/cli/console/reader_program.cpp
   tools/cli/console/refuse.cpp tools/cli/console/run_table.cpp tools/cli/console/scene.cpp
   tools/cli/console/screen.cpp tools/cli/console/server_table.cpp tools/cli/console/telling.cpp
-  tools/cli/files/diagnosis.cpp tools/cli/files/installation.cpp tools/cli/files/player_page.cpp
+  tools/cli/files/diagnosis.cpp tools/cli/files/installation.cpp web/player/player_page.cpp
   tools/cli/files/program_path.cpp tools/cli/files/trace_file.cpp tools/cli/files/whole_file.cpp)
 
 # Demos 1 to 10, which wait for no piece after this one.

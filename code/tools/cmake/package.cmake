@@ -23,16 +23,25 @@ function(install_headers target)
 endfunction()
 
 set(INSTALLED_COMPONENTS "")
-foreach(name core server store net simulation bugs tools)
+# These are installed only if they have been built.
+set(OPTIONAL_COMPONENTS replica testing replay)
+foreach(name core server store replica net testing simulation bugs tools replay)
   if(NOT TARGET raft-${name})
     continue()
   endif()
   list(APPEND INSTALLED_COMPONENTS ${name})
   install_headers(raft-${name})
+  set(optional "")
+  if(name IN_LIST OPTIONAL_COMPONENTS)
+    set(optional OPTIONAL)
+  endif()
   install(TARGETS raft-${name} EXPORT raft-${name}
-    ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT library)
+    ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT library ${optional})
   install(EXPORT raft-${name} NAMESPACE raft:: DESTINATION ${PACKAGE} COMPONENT library)
 endforeach()
+# raft::testing needs these, also where raft::net cannot be built.
+install(FILES raft/net/replica_types.h raft/net/state_machine.h raft/net/tls.h
+  DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/raft/net COMPONENT library)
 
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/package/raft-config-version.cmake
   COMPATIBILITY SameMajorVersion)

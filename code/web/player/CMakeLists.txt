@@ -28,4 +28,6 @@ std::string_view player_template() { return {}; }
 ")
 endif()
 
-add_library(raft-player STATIC ${PLAYER_SOURCE})
+add_library(raft-player STATIC EXCLUDE_FROM_ALL ${PLAYER_SOURCE})
+target_compile_features(raft-player PRIVATE cxx_std_23)
+position_independent(raft-player)

@@ -1,6 +1,6 @@
 /**
  * The player: one page that plays a recorded run. The program writes it
- * (code/tools/cli/files/player_page.cpp) with the trace and its sentences inside; nothing else is
+ * (code/web/player/player_page.cpp) with the trace and its sentences inside; nothing else is
  * needed, and nothing leaves the page.
  *
  * This file puts the pieces together. Where the reader is: playback.js. What is drawn there:

@@ -17,8 +17,8 @@
 #include "raft/core/ensure.h"
 #include "sim/campaign/draw.h"
 #include "sim/simulation/serving_host.h"
-#include "tools/cli/files/player_page.h"
 #include "verdict_json.h"
+#include "web/player/player_page.h"
 
 #define RAFT_IMPORT(name) extern "C" __attribute__((import_module("page"), import_name(#name)))
 #define RAFT_EXPORT(name) extern "C" __attribute__((export_name(#name)))

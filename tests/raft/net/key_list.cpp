@@ -4,11 +4,14 @@
 //     key-list recover DIRECTORY CLUSTER_NAME ID ID=HOST:PORT OLD_DIRECTORY
 //
 // A running replica prints one line for each input line: "put KEY", "count", "keys", "leader",
-// "members", "add ID HOST:PORT" or "remove ID". With KEY_LIST_QUICK set, an election starts after
-// a few milliseconds, which suits a replica that is alone.
+// "members", "add ID HOST:PORT", "remove ID", "once KEY" (with the key as its request ID), "why
+// KEY" (the same, but prints an error's text) or "version". With KEY_LIST_QUICK set, an election
+// starts after a few milliseconds, which suits a replica that is alone. KEY_LIST_HEARTBEAT sets
+// another interval in milliseconds, and KEY_LIST_VERSION the machine's version.
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <cstdlib>
 #include <expected>
 #include <iostream>
@@ -39,6 +42,10 @@ class KeyList : public raft::net::StateMachine {
     keys_ = snapshot.substr(digits);
     return true;
   }
+  std::uint32_t machine_version() const override {
+    const char* const version = std::getenv("KEY_LIST_VERSION");
+    return version != nullptr ? static_cast<std::uint32_t>(std::stoul(version)) : 0;
+  }
 
  private:
   int count_ = 0;
@@ -60,6 +67,11 @@ std::string respond(raft::net::Replica& replica, const std::string& line) {
   std::string address;
   std::istringstream(line) >> verb >> argument >> address;
   if (verb == "put") return describe(replica.propose(argument));
+  if (verb == "once" || verb == "why") {
+    const auto result = replica.propose({.request_id = argument}, argument);
+    return verb == "why" && !result ? result.error().message : describe(result);
+  }
+  if (verb == "version") return std::to_string(replica.status().version);
   if (verb == "add") return describe(replica.add_member(std::stoul(argument), address));
   if (verb == "remove") return describe(replica.remove_member(std::stoul(argument)));
   if (verb == "leader") return std::to_string(replica.status().leader.value_or(0));
@@ -92,6 +104,10 @@ int main(int argc, char** argv) {
   if (std::getenv("KEY_LIST_QUICK") != nullptr) {
     options.heartbeat_interval = std::chrono::milliseconds(1);
     options.election_timeout = std::chrono::milliseconds(3);
+  }
+  if (const char* const heartbeat = std::getenv("KEY_LIST_HEARTBEAT")) {
+    options.heartbeat_interval = std::chrono::milliseconds(std::stoi(heartbeat));
+    options.election_timeout = 10 * options.heartbeat_interval;
   }
   const bool recovering = arguments[0] == "recover";
   for (std::size_t i = 4; i < (recovering ? 5 : arguments.size()); ++i) {

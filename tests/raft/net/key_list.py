@@ -1,5 +1,6 @@
 """Runs key_list.cpp: replicas of raft::net as processes on loopback."""
 
+import contextlib
 import subprocess
 import sys
 import tempfile
@@ -42,7 +43,7 @@ class Replica(subprocess.Popen):
 
     def destroy(self):
         """Sends SIGKILL and waits."""
-        with self:
+        with contextlib.suppress(BrokenPipeError), self:  # it may be dead, with input unsent
             self.kill()
 
 

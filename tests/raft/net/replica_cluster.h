@@ -16,11 +16,11 @@
 #include <vector>
 
 #include "raft/core/random.h"
-#include "raft/net/view_writer.h"
 #include "raft/replica/machine_runner.h"
 #include "raft/replica/replica_core.h"
 #include "raft/replica/replica_membership.h"
 #include "raft/storage/simulated_disk.h"
+#include "raft/testing/view_writer.h"
 
 namespace raft::net::replica_cluster {
 
@@ -63,6 +63,7 @@ class Cluster {
     std::string certificate;  ///< empty: one for the host of its address
     Journal journal;
     std::optional<ReplicaCore> core;
+    std::optional<MachineRunner> runner;
     ViewWriter views;
     Routes peers;
     std::map<ReplicaId, std::string> rejected_by;  ///< the reasons of the latest handshakes
@@ -102,9 +103,10 @@ class Cluster {
         .directory = "the directory",
         .admission = {process.records, static_cast<std::uint32_t>(random.next()), store}};
     process.core.emplace(ReplicaCore::start(settings, process.disk).value());
+    process.runner.emplace(process.journal, process.disk, Pacing{});
     process.views = {};
     if (const auto snapshot = process.core->initial_snapshot()) {
-      EXPECT_EQ(runner_of(process).restore(*snapshot), std::nullopt);
+      EXPECT_EQ(process.runner->restore(*snapshot), std::nullopt);
     }
   }
 
@@ -184,8 +186,6 @@ class Cluster {
     std::string frame;  // empty: only the handshake
   };
 
-  static MachineRunner runner_of(Process& process) { return {process.journal, process.disk, {}}; }
-
   bool running(ReplicaId number) const {
     return processes.contains(number) && processes.at(number).core;
   }
@@ -247,7 +247,7 @@ class Cluster {
       while (const auto completion = process.disk.perform_next()) core.completed(*completion);
     }
     core.tick();
-    const MachineRunner runner = runner_of(process);
+    MachineRunner& runner = *process.runner;
     core.proceed();
     for (MachineWork work; core.take_work(work); core.proceed()) {
       runner.run(work);

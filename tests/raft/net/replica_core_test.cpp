@@ -119,7 +119,7 @@ TEST(ReplicaCore, forwards_only_as_many_commands_as_have_8_mib_of_results) {
   Cluster cluster;
   const ReplicaId leader = cluster.leader();
   Cluster::Process& process = cluster.processes.at(leader);
-  process.journal.result_padding = 100'000;
+  for (auto& [id, each] : cluster.processes) each.journal.result_padding = 100'000;
   std::size_t last = 0;
   for (int i = 0; i < 400; ++i) last = cluster.submit(leader % 3 + 1, command("x"));
   std::size_t most_at_leader = 0;

@@ -60,5 +60,36 @@ TEST(TheFramesForFetchingASnapshot, survive_encoding_and_have_a_fixed_length) {
   }
 }
 
+TEST(AForwardedRequest, has_its_options_only_with_a_timeout) {
+  const Request request{.bytes = "add", .request_id = "id", .id_lifetime_ms = 9};
+  const auto decode = [](const std::string& bytes) {
+    return std::get<ForwardFrame>(decode_replica_frame(bytes).value()).request;
+  };
+  const Request whole = decode(encode_forward(1, request, 7));
+  EXPECT_EQ(whole.bytes, "add");
+  EXPECT_EQ(whole.request_id, "id");
+  EXPECT_EQ(whole.timeout_ms, 7U);
+  EXPECT_EQ(whole.id_lifetime_ms, 9U);
+  EXPECT_EQ(encode_forward(1, request), encode_forward(1, {.bytes = "add"}));
+}
+
+TEST(AResponse, has_a_known_cause_or_none) {
+  std::string bytes = encode(ResponseFrame{1, unknown, "why", Error::Cause::not_ready});
+  const auto decoded = std::get<ResponseFrame>(decode_replica_frame(bytes).value());
+  EXPECT_EQ(decoded.outcome, unknown);
+  EXPECT_EQ(decoded.cause, Error::Cause::not_ready);
+  bytes[9] = 0x72;
+  EXPECT_FALSE(decode_replica_frame(bytes));
+}
+
+TEST(TheFramesForVersionsAndChecksums, are_malformed_with_a_byte_more_or_less) {
+  for (const std::string& bytes : {encode(VersionFrame{1}), encode(ChecksumRequest{{1}, 2}),
+                                   encode(ChecksumResponse{{}, {1}, {2, 3}})}) {
+    EXPECT_TRUE(decode_replica_frame(bytes));
+    EXPECT_FALSE(decode_replica_frame(bytes.substr(0, bytes.size() - 1)));
+    EXPECT_FALSE(decode_replica_frame(bytes + "x"));
+  }
+}
+
 }  // namespace
 }  // namespace raft::net::replica_message_test

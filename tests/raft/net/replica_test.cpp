@@ -259,8 +259,8 @@ TEST_F(Replicas, complete_every_request_when_they_stop) {
   Result pending = "not completed";
   replica.propose("x", [&](Result result) { pending = std::move(result); });
   replica.stop();
-  const Result expected =
-      std::unexpected(Error{Error::Kind::rejected, "the replica has stopped", true});
+  const Result expected = std::unexpected(
+      Error{Error::Kind::rejected, "the replica has stopped", true, Error::Cause::stopped});
   ASSERT_EQ(pending, expected);
   EXPECT_EQ(replica.propose("y"), expected);
   EXPECT_TRUE(replica.status().stopped);

@@ -15,9 +15,9 @@
 #include <utility>
 #include <vector>
 
-#include "raft/net/view_writer.h"
 #include "raft/replica/machine_runner.h"
 #include "raft/replica/replica_core.h"
+#include "raft/testing/view_writer.h"
 #include "sim/member_sim/environment.h"
 
 namespace raft::replica_sim {

@@ -53,7 +53,7 @@ TEST(Records, ThatCannotBeAreRefused) {
   EXPECT_EQ(wrong("\x04\x01" + std::string(15, '\0')), "index 0 has a nonzero term");
   EXPECT_EQ(wrong(std::string(504, '\0')), "the batch has no records");
   const std::string one_entry("\x03" + std::string(16, '\0') + "\x01" + std::string(7, '\0') +
-                              std::string(8, '\0') + "\x03" + std::string(4, '\0'));
+                              std::string(8, '\0') + "\x04" + std::string(4, '\0'));
   EXPECT_EQ(wrong(one_entry), "unknown entry type");
 }
 

@@ -206,7 +206,7 @@ TEST(ADatagram, CannotAnnounceMoreThanItBrings) {
   bytes.replace(count, 4, "\xff\xff\xff\xff");
   EXPECT_THAT(refusal(sealed(bytes)), HasSubstr("more entries are announced than fit"));
   bytes = encode(datagram);
-  bytes.at(count + 4 + 8) = 3;
+  bytes.at(count + 4 + 8) = 4;
   EXPECT_THAT(refusal(sealed(bytes)), HasSubstr("an entry is of no kind that there is"));
 }
 

@@ -14,12 +14,13 @@ import tempfile
 import threading
 import unittest
 from pathlib import Path
+from unittest import mock
 
 TESTS = Path(__file__).resolve().parents[2]
 sys.path += [str(TESTS / "raftd/service"), str(TESTS / "raft/net")]
 
 from cluster import free_ports  # noqa: E402
-from key_list import ReplicaTest  # noqa: E402
+from key_list import ReplicaTest, eventually  # noqa: E402
 from load import DEADLINE, WRITES_WHILE_DOWN, Load  # noqa: E402
 from mixed_releases import MixedReleases  # noqa: E402
 
@@ -142,6 +143,33 @@ class MixedReplicas(MixedReleases, ReplicaTest):
 
     def keys(self, server):
         return set(self.replicas[server].repeat("keys").split())
+
+    def test_the_new_format_waits_for_the_last_old_replica(self):
+        self.enterContext(mock.patch.dict(os.environ, KEY_LIST_VERSION="1"))
+        for server, program in enumerate((self.new, self.new, self.old)):
+            self.launch(server, program)
+        for key in range(250):
+            self.put(key % 3, key)
+        for server in (0, 1):
+            eventually(lambda: "replica 3 runs release 0.9" in self.replicas[server].call("why a"))
+            self.assertEqual(self.replicas[server].call("version"), "0")
+        self.halt(0)
+        self.launch(0, self.old)  # nothing is in the new format yet
+        self.assertGreaterEqual(len(self.keys(0)), 250)
+
+        for server in (0, 2):
+            self.halt(server)
+            self.launch(server, self.new)
+        self.assertEqual(len({self.replicas[server].repeat("once a") for server in range(3)}), 1)
+        eventually(lambda: self.replicas[0].call("version") == "1")
+        for more_keys in (0, 250):  # it is in the log, and then in a snapshot too
+            for key in range(more_keys):
+                self.put(0, key)
+            self.halt(0)
+            self.launch(0, self.old)
+            self.assertEqual(self.replicas[0].wait(DEADLINE), 1)
+            self.launch(0, self.new)
+            self.assertIn("a", self.keys(0))
 
 
 if __name__ == "__main__":

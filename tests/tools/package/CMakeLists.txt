@@ -1,7 +1,7 @@
 # The libraries from outside: a project of its own (outside/) finds them installed, or takes this one
 # in as a folder, and leads three servers.
 directory_areas(package)
-tests_use(raft-core raft-server raft-store raft-net raft-simulation raft-tools raft-bugs
+tests_use(raft-core raft-server raft-store raft-net raft-simulation raft-tools raft-bugs raft-replay
   raft-program raft-member-sim raftd AREAS package)
 set(PREFIX ${CMAKE_CURRENT_BINARY_DIR}/prefix)
 add_test(NAME package.install COMMAND sh -c "rm -rf '${PREFIX}' &&
@@ -63,6 +63,13 @@ endif()
 test_program(dictionary-tests raft-core dictionary_test.cpp)
 target_include_directories(dictionary-tests PRIVATE ${PROJECT_SOURCE_DIR}/examples)
 add_test(NAME package.dictionary COMMAND dictionary-tests --gtest_brief=1)
+
+# The manual's examples of the test cluster, and of a service's calls.
+test_program(ledger-tests raft-testing ${PROJECT_SOURCE_DIR}/examples/ledger/cluster_test.cpp)
+add_test(NAME package.ledger COMMAND ledger-tests --gtest_brief=1)
+add_executable(ledger-fuzz ${PROJECT_SOURCE_DIR}/examples/ledger/fuzz_test.cpp)
+target_link_libraries(ledger-fuzz PRIVATE raft::testing)
+add_test(NAME package.ledger_fuzz COMMAND ledger-fuzz)
 
 # The Debian packages, unpacked without root privileges. tests/tools/portability/packages.sh installs them.
 missing_program(missing dpkg-shlibdeps patchelf)

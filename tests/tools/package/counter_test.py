@@ -111,7 +111,7 @@ class Counter(unittest.TestCase):
 
     def check_only_the_library_is_a_unity_build(self):
         commands = json.loads((self.folder / "build/compile_commands.json").read_bytes())
-        for target in ("raft-core", "raft-server", "raft-net"):
+        for target in ("raft-core", "raft-server", "raft-replica", "raft-net"):
             folders = {Path(entry["file"]).parent.name for entry in commands
                        if f"/{target}.dir/" in entry["output"]}
             self.assertEqual(folders, {"Unity"}, target)
@@ -144,7 +144,8 @@ class Counter(unittest.TestCase):
         self.run_tool(cmake, "--build", "net")
         self.run_tool(cmake, "--install", "net", "--prefix", "prefix")
         self.assertCountEqual([file.name for file in self.folder.glob("prefix/**/*.a")],
-                              ["libraft-core.a", "libraft-server.a", "libraft-net.a"])
+                              [f"libraft-{name}.a"
+                               for name in ("core", "server", "replica", "net", "testing")])
         self.assertEqual(symbols.conflicts(self.folder / "prefix"), [])
         self.build(f"-DCMAKE_PREFIX_PATH={self.folder}/prefix")
         self.check_failover()

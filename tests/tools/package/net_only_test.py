@@ -30,11 +30,12 @@ class NetOnly(unittest.TestCase):
         status, output = cmake("-S", ROOT, "-B", cls.build, *OPTIONS)
         assert status == 0, output
 
-    def test_only_three_libraries_are_compiled_optimized_and_position_independent(self):
+    def test_only_the_library_s_wing_is_compiled_optimized_and_position_independent(self):
         entries = json.loads((self.build / "compile_commands.json").read_bytes())
         built = [entry["command"] for entry in entries]
         for command in built:
-            self.assertRegex(command, r" -o CMakeFiles/raft-(core|server|simulated-disk|net)\.dir/")
+            self.assertRegex(
+                command, r" -o CMakeFiles/raft-(core|server|simulated-disk|replica|net|testing)\.")
             self.assertRegex(command, r" -O[23] .*-fPIC ")
         self.assertIn("raft-net.dir", " ".join(built))
         self.assertNotRegex((self.build / "CMakeCache.txt").read_text(encoding="utf-8"),

@@ -5,7 +5,7 @@ import subprocess
 from pathlib import Path
 
 # The other libraries name fmt and nlohmann_json as public dependencies.
-SELF_CONTAINED = ("core", "server", "store", "net")
+SELF_CONTAINED = ("core", "server", "store", "replica", "net", "testing")
 HEADER_ONLY_LIBRARIES = re.compile(r"boost|asio|\bfmt::|nlohmann")
 PROCESS_WIDE_SETTERS = re.compile(
     r"_*(signal|sysv_signal|sigaction|sigprocmask|setrlimit(64)?|umask|f?chdir|setlocale|setenv"

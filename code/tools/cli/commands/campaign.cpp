@@ -31,8 +31,8 @@
 #include "tools/cli/console/run_diagnosis.h"
 #include "tools/cli/console/shell_word.h"
 #include "tools/cli/files/installation.h"
-#include "tools/cli/files/player_page.h"
 #include "tools/cli/files/whole_file.h"
+#include "web/player/player_page.h"
 
 namespace raft {
 namespace {

@@ -18,9 +18,9 @@
 #include "analysis/rendering/transcript.h"
 #include "tools/cli/commands/command.h"
 #include "tools/cli/console/run_table.h"
-#include "tools/cli/files/player_page.h"
 #include "tools/cli/files/trace_file.h"
 #include "tools/cli/files/whole_file.h"
+#include "web/player/player_page.h"
 
 namespace raft {
 namespace {

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string_view>
@@ -14,6 +15,7 @@
 #include "raft/storage/recovery.h"
 #include "raft/storage/snapshot_file.h"
 #include "raft/storage/snapshot_recovery.h"
+#include "raft/wire/extension.h"
 
 namespace raft {
 namespace {
@@ -29,15 +31,28 @@ std::string term_and_vote_text(const TermAndVote& state) {
                      state.voted_for ? "voted for " + to_string(*state.voted_for) : "no vote");
 }
 
-std::string entry_line(const Entry& entry, LogIndex index) {
-  static constexpr const char* kinds[] = {"command", "no-op", "configuration"};
+std::string with_content(const std::string& name, std::string_view bytes) {
+  if (bytes.empty()) return name;
+  return fmt::format("{}, {}: {}", name, counted(bytes.size(), "byte"),
+                     readable(bytes.substr(0, 40)));
+}
+
+std::string describe_entry(const Entry& entry) {
+  static constexpr const char* kinds[] = {"command", "no-op", "configuration", "unknown extension"};
   const std::string_view bytes = entry.command.bytes();
-  std::string text = fmt::format("             {:>6}  term {}  {}", index.value, entry.term.value,
-                                 kinds[static_cast<std::size_t>(entry.kind)]);
-  if (!bytes.empty()) {
-    text += fmt::format(", {}: {}", counted(bytes.size(), "byte"), readable(bytes.substr(0, 40)));
+  const auto extension =
+      entry.kind == EntryKind::extension ? wire::decode_extension(bytes) : std::nullopt;
+  if (!extension) return with_content(kinds[static_cast<std::size_t>(entry.kind)], bytes);
+  if (const auto* const command = std::get_if<wire::IdentifiedCommand>(&*extension)) {
+    return with_content("command with request ID " + readable(command->id), command->command);
   }
-  return text + "\n";
+  return fmt::format("version {} of the state machine",
+                     std::get<wire::VersionChange>(*extension).version);
+}
+
+std::string entry_line(const Entry& entry, LogIndex index) {
+  return fmt::format("             {:>6}  term {}  {}\n", index.value, entry.term.value,
+                     describe_entry(entry));
 }
 
 struct RecordLines {
@@ -103,6 +118,10 @@ std::string summary(const Recovered& found, const Snapshot& snapshot, std::size_
               : fmt::format("entries {} to {}", log.first_index().value, log.last_index().value);
   if (snapshot != Snapshot{}) {
     text += fmt::format("; a snapshot up to index {}", snapshot.last.index.value);
+  }
+  if (snapshot.extended ||
+      std::ranges::count(log.entries(), EntryKind::extension, &Entry::kind) > 0) {
+    text += "; request IDs or versions are in use";
   }
   if (!found.torn) return text;
   return text + fmt::format("; a torn batch at byte {} of {} will be discarded", found.torn->offset,

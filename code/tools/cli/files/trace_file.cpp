@@ -14,8 +14,8 @@
 #include "analysis/trace/json_lines.h"
 #include "sim/simulation/step_scope.h"
 #include "tools/cli/console/reader_program.h"
-#include "tools/cli/files/player_page.h"
 #include "tools/cli/files/whole_file.h"
+#include "web/player/player_page.h"
 
 namespace raft {
 

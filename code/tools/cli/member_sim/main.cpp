@@ -28,8 +28,8 @@
 #include "tools/cli/console/program_errors.h"
 #include "tools/cli/console/refuse.h"
 #include "tools/cli/files/installation.h"
-#include "tools/cli/files/player_page.h"
 #include "tools/cli/files/whole_file.h"
+#include "web/player/player_page.h"
 
 namespace raft::member_sim {
 namespace {

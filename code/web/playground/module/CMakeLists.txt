@@ -131,7 +131,7 @@ if(NOT RAFT_PUBLISH)
   # These need threads, files or a command line.
   list(FILTER FUZZER EXCLUDE REGEX "/campaign[.]cpp$")
   list(FILTER BATTERY EXCLUDE REGEX "/(compiled_program|level|main|program)[.]cpp$")
-  add_module(grader ${FUZZER} ${BATTERY} ${CODE}/tools/cli/files/player_page.cpp)
+  add_module(grader ${FUZZER} ${BATTERY} ${CODE}/web/player/player_page.cpp)
   target_include_directories(grader PRIVATE ${OWN_RAFT}/battery)
   set_target_properties(grader PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
   set_source_files_properties(${FUZZER} PROPERTIES UNITY_GROUP fuzzer)

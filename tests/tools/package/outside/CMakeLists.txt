@@ -9,7 +9,7 @@ if(RAFT_SOURCE)
   add_subdirectory(${RAFT_SOURCE} raft)
 else()
   # The manual of 0.8 asked for this version, so the package must satisfy it.
-  find_package(raft 0.1 REQUIRED COMPONENTS core server store simulation tools)
+  find_package(raft 0.1 REQUIRED COMPONENTS core server store simulation tools testing replay)
 endif()
 
 # Readers copy these programs, so they must not ignore a failure.
@@ -23,7 +23,14 @@ add_executable(one-server one_server.cpp)
 target_link_libraries(one-server PRIVATE raft::server)
 add_test(NAME one-server COMMAND one-server)
 
+add_executable(forgetful-counter forgetful_counter.cpp)
+target_link_libraries(forgetful-counter PRIVATE raft::testing)
+add_test(NAME forgetful-counter COMMAND forgetful-counter)
+
 if(NOT RAFT_SOURCE) # the stage is installed, too; from its sources it takes minutes to build
+  target_link_libraries(forgetful-counter PRIVATE raft::replay)
+  target_compile_definitions(forgetful-counter PRIVATE WITH_REPLAY)
+
   add_executable(one-store one_store.cpp)
   target_link_libraries(one-store PRIVATE raft::store)
   add_test(NAME one-store COMMAND one-store)

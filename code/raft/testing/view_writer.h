@@ -17,8 +17,11 @@ namespace raft::net {
 class ViewWriter {
  public:
   /// Call it after each proceed(). Returns whether it has given the core an input.
-  bool poll(ReplicaCore& core, const MachineRunner& runner) {
-    if (SnapshotView view = std::exchange(core.outputs().view, nullptr)) {
+  /// @param may_begin  whether a view may run now; otherwise it waits for a later call
+  bool poll(ReplicaCore& core, const MachineRunner& runner, bool may_begin = true) {
+    if (core.outputs().view) view_ = std::exchange(core.outputs().view, nullptr);
+    if (view_ && may_begin) {
+      SnapshotView view = std::exchange(view_, nullptr);
       chunks_.emplace();
       failure_ = runner.write(view, [this](std::string_view chunk) {
         chunks_->emplace_back(chunk);
@@ -38,6 +41,7 @@ class ViewWriter {
   }
 
  private:
+  SnapshotView view_;
   std::optional<std::deque<std::string>> chunks_;  // of the view that is being written
   std::optional<std::string> failure_;
 };

@@ -1,4 +1,4 @@
-#include "tools/cli/files/player_page.h"
+#include "web/player/player_page.h"
 
 #include <fmt/format.h>
 
