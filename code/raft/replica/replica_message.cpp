@@ -49,9 +49,14 @@ std::optional<ResponseFrame> decode_response(storage::Decoder& in) {
 
 std::optional<ChecksumResponse> decode_checksums(storage::Decoder& in) {
   ChecksumResponse response{ServerSet::from_bits(in.u64()), {in.u64()}};
-  response.checksums.resize(in.rest().size() / sizeof(std::uint32_t));
-  for (std::uint32_t& checksum : response.checksums) checksum = in.u32();
-  if (in.failed() || !in.rest().empty()) return std::nullopt;
+  constexpr std::size_t size = sizeof(std::uint32_t);
+  const std::string_view bytes = in.rest();
+  if (in.failed() || bytes.size() % size != 0) return std::nullopt;
+  response.checksums.resize(bytes.size() / size);
+  // With a decoder for each, the compiler drops the checks of the length.
+  for (std::size_t i = 0; i < response.checksums.size(); ++i) {
+    response.checksums[i] = storage::Decoder({bytes.data() + i * size, size}).u32();
+  }
   return response;
 }
 

@@ -35,6 +35,8 @@ std::string_view id_at(const char* record) {
   return {record + record_header_bytes, header_at(record).id_size};
 }
 
+std::uint16_t bucket_of(std::string_view id) { return static_cast<std::uint16_t>(crc32c(id)); }
+
 bool read_all(std::istream& in, std::span<char> bytes) {
   return static_cast<bool>(in.read(bytes.data(), static_cast<std::streamsize>(bytes.size())));
 }
@@ -51,7 +53,8 @@ void RequestIdTable::advance(Term term, std::uint64_t leader_ms) {
     std::span<char>& records = blocks_.front().records;
     const RecordHeader oldest = header_at(records.data());
     if (oldest.expiry >= time_) return;
-    ids_.erase(id_at(records.data()));
+    const std::string_view id = id_at(records.data());
+    count_ -= buckets_[bucket_of(id)].erase(id);
     record_bytes_ -= oldest.record_size();
     records = records.subspan(oldest.record_size());
     if (records.empty()) blocks_.pop_front();
@@ -60,8 +63,10 @@ void RequestIdTable::advance(Term term, std::uint64_t leader_ms) {
 
 std::optional<RequestIdTable::Found> RequestIdTable::find(
     const wire::IdentifiedCommand& command) const {
-  const auto id = ids_.find(command.id);
-  if (id == ids_.end()) return std::nullopt;
+  const auto bucket = buckets_.find(bucket_of(command.id));
+  if (bucket == buckets_.end()) return std::nullopt;
+  const auto id = bucket->second.find(command.id);
+  if (id == bucket->second.end()) return std::nullopt;
   const RecordHeader header = header_at(id->data() - record_header_bytes);
   return Found{.same_command = header.command_size == command.command.size() &&
                                header.command_checksum == crc32c(command.command),
@@ -80,7 +85,12 @@ void RequestIdTable::add(const wire::IdentifiedCommand& command, std::string_vie
   out.bytes(command.id);
   const std::span<char> record = allocate(head.size() + result.size());
   std::ranges::copy(result, std::ranges::copy(head, record.begin()).out);
-  ids_.insert(id_at(record.data()));
+  index(record.data());
+}
+
+void RequestIdTable::index(const char* record) {
+  const std::string_view id = id_at(record);
+  if (buckets_[bucket_of(id)].insert(id).second) ++count_;
 }
 
 std::span<char> RequestIdTable::allocate(std::size_t size) {
@@ -129,7 +139,7 @@ std::optional<std::uint64_t> RequestIdTable::restore(std::istream& in, std::uint
     const std::span<char> record = allocate(found.record_size());
     std::ranges::copy(head, record.begin());
     if (!read_all(in, record.subspan(head.size()))) return std::nullopt;
-    ids_.insert(id_at(record.data()));
+    index(record.data());
   }
   return header.size() + size;
 }

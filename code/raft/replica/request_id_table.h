@@ -18,6 +18,7 @@
 #include <set>
 #include <span>
 #include <string_view>
+#include <unordered_map>
 
 #include "raft/core/vocabulary.h"
 #include "raft/net/state_machine.h"
@@ -39,7 +40,7 @@ class RequestIdTable {
   /// The ID must be new.
   void add(const wire::IdentifiedCommand& command, std::string_view result);
   /// The memory that the IDs count for. Equal tables give equal numbers on every platform.
-  std::uint64_t bytes() const { return record_bytes_ + bytes_per_index_node * ids_.size(); }
+  std::uint64_t bytes() const { return record_bytes_ + bytes_per_index_node * count_; }
 
   /// It shares the records, so this takes little time and memory.
   SnapshotView view() const;
@@ -57,14 +58,17 @@ class RequestIdTable {
   };
 
   std::span<char> allocate(std::size_t size);
+  void index(const char* record);
 
   std::uint64_t time_ = 0;
   Term term_;
   std::uint64_t leader_ms_ = 0;  // at the last entry of that term
   std::deque<Block> blocks_;     // oldest first
   std::uint64_t record_bytes_ = 0;
-  // These point into the records. Clients choose the IDs, so they could flood a hash table.
-  std::set<std::string_view> ids_;
+  std::uint64_t count_ = 0;
+  // The IDs point into the records. Clients choose them and could flood a bucket, so each bucket is
+  // a tree. The short hash also keeps a rehash from pausing the commands.
+  std::unordered_map<std::uint16_t, std::set<std::string_view>> buckets_;
 };
 
 }  // namespace raft::net

@@ -28,9 +28,13 @@ void ResultComparison::applied(LogIndex first, std::span<const std::uint32_t> ch
   first_ = first_.after(excess);
 }
 
+std::deque<std::uint32_t>::const_iterator ResultComparison::position_of(LogIndex index) const {
+  return checksums_.begin() + static_cast<std::ptrdiff_t>(index.value - first_.value);
+}
+
 std::optional<std::uint32_t> ResultComparison::checksum_at(LogIndex index) const {
   if (index < first_ || index >= end()) return std::nullopt;
-  return checksums_[index.value - first_.value];
+  return *position_of(index);
 }
 
 void ResultComparison::serve(ReplicaId sender, const ChecksumRequest& request) {
@@ -38,10 +42,7 @@ void ResultComparison::serve(ReplicaId sender, const ChecksumRequest& request) {
   ChecksumResponse response{agreeing_peers(), std::clamp(request.first, first_, end())};
   const std::uint64_t count = std::min<std::uint64_t>(request.count, max_checksums_per_frame);
   const LogIndex last = std::clamp(request.first.after(count), response.first, end());
-  const auto position = [this](LogIndex index) {
-    return checksums_.begin() + static_cast<std::ptrdiff_t>(index.value - first_.value);
-  };
-  response.checksums.assign(position(response.first), position(last));
+  response.checksums.assign(position_of(response.first), position_of(last));
   if (replica_.speaks(sender, extended_protocol)) replica_.send(sender, response);
 }
 
@@ -109,13 +110,14 @@ void ResultComparison::compare(ReplicaId id, Peer& peer, const ChecksumResponse&
   if (response.checksums.size() == 1 && response.first > peer.next && !differs_from_.empty())
     return;
   const LogIndex last = std::min(end(), response.first.after(response.checksums.size()));
-  LogIndex index = std::max({peer.next, first_, response.first});
-  while (index < last &&
-         checksum_at(index) == response.checksums[index.value - response.first.value]) {
-    index = index.next();
-  }
+  const LogIndex first = std::max({peer.next, first_, response.first});
+  if (first >= last) return;
+  const auto theirs = std::span(response.checksums).subspan(first.value - response.first.value);
+  const auto equal =
+      std::mismatch(position_of(first), position_of(last), theirs.begin()).second - theirs.begin();
+  const LogIndex index = first.after(static_cast<std::uint64_t>(equal));
   peer.next = index;
-  if (index >= last) return;
+  if (index == last) return;
   differs_from_[id] = index.value;
   if (std::exchange(peer.logged, index) == index) return;
   replica_.log("replica " + std::to_string(id) + " has another result for entry " +

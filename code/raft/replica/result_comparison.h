@@ -45,6 +45,7 @@ class ResultComparison {
   };
 
   LogIndex end() const { return first_.after(checksums_.size()); }
+  std::deque<std::uint32_t>::const_iterator position_of(LogIndex index) const;
   std::optional<std::uint32_t> checksum_at(LogIndex index) const;
   void ask(ReplicaId id, Peer& peer);
   void compare(ReplicaId id, Peer& peer, const ChecksumResponse& response);

@@ -24,6 +24,8 @@ void Transfers::serve(RequestId id) {
   if (!is_repeat) {
     if (auto error = check(request)) return pending_.finish(id, std::unexpected(*std::move(error)));
     started_ = {replica_.term(), request.member, replica_.now};
+    // Idle followers reply to this at once, and the search for a successor waits for a reply.
+    if (!has_target) replica_.append_no_op();
   }
   if (has_target) {
     replica_.transfer_leadership(slot_of(request.member));
