@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "ledger.h"
@@ -82,6 +83,21 @@ TEST_F(ALedger, closes_accounts_once_every_member_can) {
   cluster.replica(3).restart(make_new_ledger);
   ASSERT_TRUE(cluster.run_until([&] { return replica.status().version == 1; }));
   EXPECT_EQ(replica.propose("close ada"), "closed");
+}
+
+std::optional<std::string> check_balance(const raft::net::StateMachine& ledger) {
+  if (std::stoull(ledger.query("ada")) % 5 == 0) return std::nullopt;
+  return "ada deposits only fives, but has " + ledger.query("ada");
+}
+
+TEST(Ledger, keeps_its_invariant) {
+  const auto failure = raft::testing::fuzz({
+      .machine = make_ledger,
+      .command = [](raft::Random&) { return "deposit ada 5"; },
+      .invariant = check_balance,
+      .seeds = 10,
+  });
+  EXPECT_FALSE(failure) << *failure;
 }
 
 TEST(Ledger, survives_its_upgrade) {

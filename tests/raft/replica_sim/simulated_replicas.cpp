@@ -271,6 +271,9 @@ void SimulatedReplicas::end_turn(Replica& replica, net::ReplicaCore::Outputs out
   for (auto& [done, result] : out.results) done(std::move(result));
   turn_ended(replica, std::exchange(members_[replica.id], replica.members()));
   const std::string stopped = replica.core ? replica.core->status().stopped.value_or("") : "";
+  if (stopped.contains("has diverged") && !directories_swapped()) {
+    findings().fail(now(), Guarantee::identical_state, replica.name + " has stopped: " + stopped);
+  }
   if (stopped.contains("has met this replica")) stop_refused(replica, stopped);
 }
 

@@ -812,6 +812,17 @@ class SmallHouse(unittest.TestCase):
         self.assertEqual(done.returncode, 2)
         self.assertIn(".ci/run simulations", done.stderr)
 
+    def test_ci_leaves_out_only_an_unnamed_share_if_it_is_late(self):
+        shutil.copytree(LEARN.parent / ".ci", self.root / ".ci")
+        self.script(self.root / "tools/git", "echo a0")
+        self.script(self.root / "late", 'RAFT_CI_SHARE_CUTOFF=0 exec .ci/run "$@"')
+        self.script(self.root / "default-test", "true")
+        done = self.learn(typed="./late")
+        self.assertIn("No time is left for the share", done.stdout)
+        self.assertEqual((done.stdout.splitlines()[-1], done.returncode),
+                         ("4 passed, 0 failed, 0 skipped", 0))
+        self.assertIn("5 passed", self.learn("passes", typed="./late").stdout.splitlines()[-1])
+
     def coverage_tools(self, ctest):
         self.script(self.root / "tools/ctest", ctest)
         for tool in ("llvm-profdata-19", "llvm-cov-19"):
