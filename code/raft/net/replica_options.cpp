@@ -40,6 +40,10 @@ std::expected<ReplicaCore::Settings, std::string> to_settings(const ReplicaOptio
         options.membership_timeout, options.request_id_lifetime}) {
     if (time < 1ms || time > 24h) return std::unexpected("times must be from 1 ms to 24 hours");
   }
+  // A forwarded attempt can stay in a connection until that times out, and must not outlive its ID.
+  if (options.request_id_lifetime < 30s) {
+    return std::unexpected("request_id_lifetime must be at least 30 seconds");
+  }
   if (options.election_timeout < 3 * options.heartbeat_interval) {
     return std::unexpected("election_timeout must be at least three times heartbeat_interval");
   }

@@ -41,8 +41,8 @@ struct ReplicaOptions {
   /// cluster forms once all have started. After that, only this replica's own address must be
   /// right. If that changes, the replica rejects requests until add_member() confirms the move.
   Members members = {};
-  /// Created if missing. Holds the log and the snapshots. A replica stops if its peers have met it
-  /// with another directory, or with a later state of this one.
+  /// Created if missing, but not its parent. Holds the log and the snapshots. A replica stops if
+  /// its peers have met it with another directory, or with a later state of this one.
   std::string directory = {};
   /// Wait for add_member() instead of forming a new cluster. Matters only on the first start.
   bool join = false;
@@ -75,7 +75,8 @@ struct ReplicaOptions {
   /// then act as a replica, and read or change the state.
   bool insecure = false;
 
-  /// A request ID that is proposed here is remembered for at least this long after it is applied.
+  /// A request ID is remembered for at least this long after its first call, if that call is made
+  /// here. The minimum is 30 seconds.
   std::chrono::milliseconds request_id_lifetime = std::chrono::minutes(10);
   /// While this replica leads, new request IDs are rejected if the remembered ones take this much
   /// memory. Each takes about 90 bytes, plus its own size and that of its result.

@@ -98,7 +98,9 @@ bool Dispatcher::can_attempt(RequestId id, const PendingRequest& request) {
 bool Dispatcher::is_supported(RequestId id, const Request& request) {
   const auto obstacle = upgrades_.obstacle_to(request);
   if (!obstacle) return true;
-  if (obstacle->may_pass) {
+  if (is_transfer(request) && is_done(request, replica_.leader())) {
+    pending_.finish(id, "");  // a leader of release 0.9 has taken over, and cannot confirm it
+  } else if (obstacle->may_pass) {
     pending_.retry(id, obstacle->reason, Cause::not_ready);
   } else {
     pending_.finish(id, rejection(Cause::not_ready, obstacle->reason));
@@ -185,13 +187,10 @@ void Dispatcher::review(RequestId id, PendingRequest& request) {
   }
 }
 
-// The leader ignores a copy of an attempt that it has seen, so a copy cannot replace a lost
-// response. A request ID allows a new attempt.
+// The leader normally ignores a copy of an attempt, so a copy cannot replace a lost response. With
+// a request ID it can, and the first response to either counts.
 void Dispatcher::resend(RequestId id, PendingRequest& request) {
-  if (request.resent && !request.request.request_id.empty()) {
-    return pending_.lose_attempt(id, "no response from the leader", Cause::timed_out);
-  }
-  request.resent = true;
+  if (!request.request.request_id.empty()) request.uncertain = request.request.is_repeat = true;
   request.attempt.sent_at = replica_.now;
   to_.forwarder.send(id, request);
 }

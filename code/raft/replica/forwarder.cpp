@@ -22,8 +22,8 @@ void Forwarder::send(RequestId id, const PendingRequest& request) {
   const bool has_options = request.request.timeout_ms || !request.request.request_id.empty();
   std::optional<std::uint32_t> timeout_ms;
   if (has_options && replica_.speaks(request.receiver, extended_protocol)) {
-    const std::uint64_t left = request.deadline - std::min(request.deadline, replica_.now + 1);
-    timeout_ms = static_cast<std::uint32_t>(replica_.duration_of(left).count());
+    const std::uint64_t left = std::max(request.deadline, replica_.now + 2) - replica_.now - 1;
+    timeout_ms = std::max(static_cast<std::uint32_t>(replica_.duration_of(left).count()), 1U);
   } else if (!request.request.request_id.empty()) {
     return;  // the leader has been replaced by release 0.9, which would not know the ID
   }
@@ -81,7 +81,7 @@ std::optional<Origin> Forwarder::accept(ReplicaId sender, const ForwardFrame& fr
   const coordination::AttemptId id{
       .origin = stirred(sender) ^ block, .request = sequence, .attempt = 1};
   const std::uint64_t oldest = sequence - std::min(sequence, max_reordering);
-  if (!duplicates_.is_new(id, led_term_, oldest)) return std::nullopt;
+  if (!duplicates_.is_new(id, led_term_, oldest) && !frame.request.is_repeat) return std::nullopt;
   return Origin{sender, frame.id, led_term_, replica_.speaks(sender, extended_protocol)};
 }
 

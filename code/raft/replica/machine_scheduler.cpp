@@ -123,7 +123,7 @@ void MachineScheduler::finish_entries(MachineWork& work) {
     last = {work.entries[i].term, last.index.next()};
     proposals_.applied(last, std::move(work.results[i]));
   }
-  comparison_.applied(work.first_index, work.checksums);
+  comparison_.applied(work.checksums);
   entries_per_batch_.update(work.entries.size(), count);
   backlog_.applied({commands, work.apply_start, work.apply_end, last.index < applicable_});
   replica_.applied(last);
@@ -132,6 +132,7 @@ void MachineScheduler::finish_entries(MachineWork& work) {
 void MachineScheduler::finish_restore(const MachineWork& work) {
   replica_.server.release_snapshot_file();
   proposals_.restored(work.snapshot.last.index);
+  comparison_.restored(work.snapshot.last.index);
   replica_.applied(work.snapshot.last);
   backlog_.interrupted();
 }

@@ -120,7 +120,6 @@ RequestId PendingRequests::renew(RequestId id) {
 void PendingRequests::start_attempt(PendingRequest& request, std::size_t bytes) {
   request.state = State::in_flight;
   request.reason.clear();
-  request.resent = false;
   request.bytes = bytes;
   bytes_in_flight_ += bytes;
 }
@@ -140,6 +139,9 @@ void PendingRequests::retry(RequestId id, std::string_view reason, Cause cause) 
         origin->replica, encode_failure(*origin, ResponseFrame::Outcome::retry, reason, cause));
     return remove(id);
   }
+  // A leader lets a transfer be retried while it is in progress.
+  if (is_transfer(request->request) && request->state == State::in_flight)
+    request->uncertain = true;
   end_attempt(*request);
   request->reason = reason;
   request->cause = cause;
@@ -185,11 +187,8 @@ void PendingRequests::take_callbacks(std::vector<Completion>& callbacks) {
 
 void PendingRequests::fail(RequestId id, std::string reason, Cause cause) {
   const PendingRequest& request = *find(id);
-  const bool has_left = request.state == State::in_flight;
-  // The leader has no record of a transfer that it has started, so any attempt may have done that.
-  const bool may_take_effect = is_transfer(request.request)
-                                   ? request.receiver != 0
-                                   : has_left && request.request.kind != Request::Kind::read;
+  const bool may_take_effect =
+      request.state == State::in_flight && request.request.kind != Request::Kind::read;
   finish(id, may_take_effect ? unknown_outcome(cause, std::move(reason))
                              : rejection(cause, std::move(reason)));
 }

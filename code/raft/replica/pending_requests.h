@@ -52,7 +52,6 @@ struct PendingRequest {
   bool local = false;
   /// An earlier attempt may have taken effect, so the request can no longer be rejected.
   bool uncertain = false;
-  bool resent = false;             ///< the latest attempt
   Cause cause = Cause::no_leader;  ///< of `reason`
   /// Why the last attempt failed, or what an addition in flight is waiting for.
   std::string reason = {};

@@ -28,6 +28,7 @@ std::optional<ForwardFrame> decode_forward(storage::Decoder& in, bool has_option
   if (has_options) {
     request.timeout_ms = in.u32();
     request.id_lifetime_ms = in.u32();
+    request.is_repeat = in.u8() != 0;
     request.request_id = in.bytes(in.u8());
   }
   request.bytes = in.rest();
@@ -100,6 +101,7 @@ std::string encode_forward(RequestId id, const Request& request,
   if (timeout_ms) {
     out.u32(*timeout_ms);
     out.u32(request.id_lifetime_ms);
+    out.u8(request.is_repeat ? 1 : 0);
     out.u8(static_cast<std::uint8_t>(request.request_id.size()));
     out.bytes(request.request_id);
   }

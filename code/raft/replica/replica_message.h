@@ -9,7 +9,7 @@
 ///            | 4:u8 min_index:u64 max_index:u64 offset:u64      (a SnapshotRequest; likewise)
 ///            | 5:u8 index:u64                                   (a SnapshotOffer; likewise)
 ///            | 6:u8 request:u64 kind:u8 member:u64 timeout_ms:u32 id_lifetime_ms:u32
-///                   size:u8 request_id bytes:byte*              (frame 1 with options; likewise)
+///                   repeat:u8 size:u8 request_id bytes:byte*    (frame 1 with options; likewise)
 ///            | 7:u8 version:u32                                 (a VersionFrame; likewise)
 ///            | 8:u8 first:u64 count:u32                         (a ChecksumRequest; likewise)
 ///            | 9:u8 agrees_with:u64 first:u64 checksum:u32*     (a ChecksumResponse; likewise)
@@ -112,7 +112,7 @@ struct ChecksumRequest {
 /// Those of them that the peer has.
 struct ChecksumResponse {
   ServerSet agrees_with = {};  ///< the peers that respond to the sender, and have not differed
-  LogIndex first = {};
+  LogIndex first = {};         ///< if there are no checksums, the oldest entry that it could have
   std::vector<std::uint32_t> checksums = {};
 };
 

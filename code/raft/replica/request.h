@@ -29,6 +29,8 @@ struct Request {
   std::string request_id = {};
   std::optional<std::uint32_t> timeout_ms = {};
   std::uint32_t id_lifetime_ms = 0;  ///< set by the replica that accepts the call
+  /// The request has an ID, and its attempt is sent again. So the leader may perform it again.
+  bool is_repeat = false;
 };
 
 inline bool is_change(const Request& request) {
@@ -37,6 +39,12 @@ inline bool is_change(const Request& request) {
 
 inline bool is_transfer(const Request& request) {
   return request.kind == Request::Kind::transfer_to || request.kind == Request::Kind::transfer_from;
+}
+
+/// Whether a transfer has the result that it asks for.
+inline bool is_done(const Request& transfer, ReplicaId leader) {
+  if (transfer.kind == Request::Kind::transfer_to) return leader == transfer.member;
+  return transfer.member != 0 && leader != transfer.member;
 }
 
 inline std::optional<std::uint32_t> timeout_of(const CallOptions& options) {

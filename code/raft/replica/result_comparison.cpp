@@ -16,11 +16,12 @@ constexpr std::uint64_t max_checksums_per_frame = std::uint64_t{1} << 17;
 
 // ---- This replica's results
 
-void ResultComparison::applied(LogIndex first, std::span<const std::uint32_t> checksums) {
-  if (first != end()) {  // the state machine has restored a snapshot
-    checksums_.clear();
-    first_ = first;
-  }
+void ResultComparison::restored(LogIndex last) {
+  checksums_.clear();
+  first_ = last.next();
+}
+
+void ResultComparison::applied(std::span<const std::uint32_t> checksums) {
   checksums_.insert(checksums_.end(), checksums.begin(), checksums.end());
   if (checksums_.size() <= max_entries) return;
   const std::uint64_t excess = checksums_.size() - max_entries;
@@ -39,10 +40,15 @@ std::optional<std::uint32_t> ResultComparison::checksum_at(LogIndex index) const
 
 void ResultComparison::serve(ReplicaId sender, const ChecksumRequest& request) {
   if (!replica_.machine.has_deterministic_results) return;
+  // The sender may dispute that entry, after a replay that we have not compared.
+  if (const auto peer = peers_.find(sender); peer != peers_.end() && request.count == 1) {
+    peer->second.next = std::min(peer->second.next, request.first);
+  }
   ChecksumResponse response{agreeing_peers(), std::clamp(request.first, first_, end())};
   const std::uint64_t count = std::min<std::uint64_t>(request.count, max_checksums_per_frame);
   const LogIndex last = std::clamp(request.first.after(count), response.first, end());
   response.checksums.assign(position_of(response.first), position_of(last));
+  if (response.checksums.empty()) response.first = first_;
   if (replica_.speaks(sender, extended_protocol)) replica_.send(sender, response);
 }
 
@@ -67,6 +73,7 @@ void ResultComparison::tick() {
     peer = {.next = peer.next, .logged = peer.logged};
     differs_from_.erase(id);
   }
+  std::erase_if(differs_from_, [this](const auto& peer) { return !checksum_at({peer.second}); });
   for (const ServerId slot : replica_.current_peers()) {
     const ReplicaId id = replica_.id_in(slot);
     if (replica_.speaks(id, extended_protocol)) ask(id, peers_[id]);
@@ -91,6 +98,12 @@ void ResultComparison::receive(ReplicaId sender, const ChecksumResponse& respons
   Peer& peer = found->second;
   peer.responded_at = replica_.now;
   peer.agrees_with = response.agrees_with;
+  // A snapshot may have replaced the state that differed.
+  const auto dispute = differs_from_.find(sender);
+  if (dispute != differs_from_.end() && response.checksums.empty() &&
+      response.first.value > dispute->second) {
+    differs_from_.erase(dispute);
+  }
   if (!differs_from_.contains(sender)) compare(sender, peer, response);
 
   for (const auto& [other, value] : differs_from_) {

@@ -27,8 +27,10 @@ class ResultComparison {
 
   explicit ResultComparison(LocalReplica& replica) : replica_(replica) {}
 
-  /// The state machine has applied entries, starting with `first`.
-  void applied(LogIndex first, std::span<const std::uint32_t> checksums);
+  /// The state machine has restored a snapshot that ends there.
+  void restored(LogIndex last);
+  /// It has applied the next entries.
+  void applied(std::span<const std::uint32_t> checksums);
   void tick();
   void serve(ReplicaId sender, const ChecksumRequest& request);
   void receive(ReplicaId sender, const ChecksumResponse& response);
@@ -54,7 +56,7 @@ class ResultComparison {
   void stop(LogIndex index, ServerSet majority);
 
   LocalReplica& replica_;
-  LogIndex first_;  // the entry of the first checksum
+  LogIndex first_ = replica_.applied_index().next();  // the entry of the first checksum
   std::deque<std::uint32_t> checksums_;
   std::map<ReplicaId, Peer> peers_;
   std::map<ReplicaId, std::uint64_t> differs_from_;

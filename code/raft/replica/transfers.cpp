@@ -8,7 +8,7 @@ namespace raft::net {
 void Transfers::serve(RequestId id) {
   const Request& request = pending_.find(id)->request;
   const bool has_target = request.kind == Request::Kind::transfer_to;
-  if (has_target == (request.member == replica_.id())) return pending_.finish(id, "");
+  if (is_done(request, replica_.id())) return pending_.finish(id, "");
   constexpr const char* in_progress = "the leadership is still being transferred";
   if (replica_.transferring()) return pending_.retry(id, in_progress, Cause::timed_out);
 

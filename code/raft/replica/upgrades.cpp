@@ -71,8 +71,13 @@ bool Upgrades::is_new_cluster() const {
   return node.snapshot == Snapshot{} && std::ranges::none_of(node.log.entries(), reaches_machine);
 }
 
-// A member that is down may come back with an older program, so it holds a change back. A founder
-// does not, because the first command would have to wait for it.
+// A member that is down may come back with an older program, so its last report does not count. A
+// founder's does, because the first command would have to wait for it.
+std::optional<std::uint32_t> Upgrades::version_of(ReplicaId id, bool is_new) const {
+  const Peer peer = peer_with(id);
+  return is_new || replica_.now < peer.fresh_until ? peer.version : std::nullopt;
+}
+
 void Upgrades::raise_version() {
   held_back_by_.clear();
   const std::uint32_t declared = replica_.machine.declared_version;
@@ -80,9 +85,7 @@ void Upgrades::raise_version() {
   const bool is_new = is_new_cluster();
   std::uint32_t lowest = declared;
   for (const ServerId slot : replica_.current_peers()) {
-    const Peer peer = peer_with(replica_.id_in(slot));
-    const bool counts = is_new || replica_.now < peer.fresh_until;
-    const std::uint32_t version = counts ? peer.version.value_or(0) : 0;
+    const std::uint32_t version = version_of(replica_.id_in(slot), is_new).value_or(0);
     if (version < declared) held_back_by_.push_back(replica_.id_in(slot));
     lowest = std::min(lowest, version);
   }
@@ -132,7 +135,7 @@ std::optional<Upgrades::Obstacle> Upgrades::obstacle_to_first_id() const {
     const ReplicaId id = replica_.id_in(slot);
     const Peer peer = peer_with(id);
     if (peer.is_old && is_certain) return needs_new_library(id, "request IDs");
-    if (peer.version && !peer.is_old) continue;
+    if (!peer.is_old && version_of(id, is_new_cluster())) continue;
     found = {"the first request ID needs every member's support, and " + name_of(id) +
                  " has not confirmed it; start that replica, or remove it",
              /*may_pass=*/true};

@@ -56,6 +56,7 @@ class Upgrades {
   bool log_is_extended() const;
   std::uint32_t version_in_log() const;
   bool is_new_cluster() const;
+  std::optional<std::uint32_t> version_of(ReplicaId id, bool is_new) const;
   void raise_version();
   std::optional<Obstacle> obstacle_to_first_command() const;
   std::optional<Obstacle> obstacle_to_first_id() const;

@@ -202,8 +202,9 @@ void Checker::compare(Outcome& first, const Outcome& next, const std::string& ca
     return name_of(one.witness.replica) + " returned " + quote_difference(one.bytes, other.bytes) +
            " from " + call + " (index " + std::to_string(index) + "). " + one.witness.history;
   };
-  fail(next.witness.replica,
-       {"The replicas differ", index, {fact(next, first), fact(first, next)}});
+  std::string earlier = fact(first, next);
+  if (first.witness.replica == next.witness.replica) earlier += " That was an earlier call.";
+  fail(next.witness.replica, {"The replicas differ", index, {fact(next, first), earlier}});
 }
 
 void Checker::check_result(std::uint64_t call, const std::string& result) {

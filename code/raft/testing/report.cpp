@@ -1,6 +1,5 @@
 #include "raft/testing/report.h"
 
-#include <cstddef>
 #include <set>
 
 namespace raft::testing {
@@ -30,8 +29,8 @@ const char* explain(Failure::Cause cause) {
              "entries.";
     case restore:
       return "A restored machine differs from the one that took the snapshot. Look for a field "
-             "that is missing from the snapshot or is read back wrongly, and for an index or "
-             "cache that restore() does not rebuild.";
+             "that is missing from the snapshot or is read back wrongly, an index or cache that "
+             "restore() does not rebuild, or a loop over an unordered container.";
     case restore_merges:
       return "restore() keeps part of the earlier state. A replica that has fallen behind restores "
              "into its running machine, so clear everything first.";
@@ -52,48 +51,58 @@ const char* explain(Failure::Cause cause) {
          "nondeterministic, or that needs a combination of the events above.";
 }
 
-std::string describe(const Step& step, bool is_repeat, bool is_old) {
-  switch (step.kind) {
-    case Step::Kind::apply:
-      return "apply(" + quote(step.command.bytes) + ")" +
-             (is_repeat ? ", repeated by its client" : "");
-    case Step::Kind::query:
-      return "query(" + quote(step.command.bytes) + ")";
-    case Step::Kind::lead:
-      return "leadership_changed(true)";
-    case Step::Kind::follow:
-      return "leadership_changed(false)";
-    case Step::Kind::snapshot:
-      return "snapshot()";
-    case Step::Kind::fall_behind:
-      return "(a second machine applies the commands up to here, and falls behind)";
-    case Step::Kind::take_view:
-      return "snapshot_view(), whose view runs only at the restore";
-    case Step::Kind::restore:
-      return "snapshot(), and restore() on a second machine, which takes over";
-    case Step::Kind::change_program:
-      break;
+// Describes the steps of an experiment in order.
+class Narrator {
+ public:
+  explicit Narrator(const Experiment& experiment) : is_old_(experiment.starts_old) {}
+
+  std::string describe(const Step& step) {
+    switch (step.kind) {
+      case Step::Kind::apply:
+        return describe(step.command);
+      case Step::Kind::query:
+        return "query(" + quote(step.command.bytes) + ")";
+      case Step::Kind::lead:
+        return "leadership_changed(true)";
+      case Step::Kind::follow:
+        return "leadership_changed(false)";
+      case Step::Kind::snapshot:
+        return "snapshot()";
+      case Step::Kind::fall_behind:
+        return "(a second machine applies the commands up to here, and falls behind)";
+      case Step::Kind::take_view:
+        has_view_ = true;
+        return "snapshot_view()";
+      case Step::Kind::restore:
+        if (!has_view_) return "snapshot(), and restore() on a second machine, which takes over";
+        return "the view runs, and a second machine restores it, catches up and takes over";
+      case Step::Kind::change_program:
+        break;
+    }
+    is_old_ = !is_old_;
+    return std::string("snapshot(), and restore() on the ") + (is_old_ ? "old" : "upgraded") +
+           " program, which takes over";
   }
-  return std::string("snapshot(), and restore() on the ") + (is_old ? "upgraded" : "old") +
-         " program, which takes over";
-}
+
+ private:
+  std::string describe(const LoggedCommand& command) {
+    const auto [index, term, version] = command.context;
+    std::string text = "apply(" + quote(command.bytes) + ") with index " + std::to_string(index) +
+                       ", term " + std::to_string(term);
+    if (version != 0) text += ", version " + std::to_string(version);
+    return calls_.insert(command.call).second ? text : text + " (its client has repeated it)";
+  }
+
+  bool is_old_;
+  bool has_view_ = false;
+  std::set<std::uint64_t> calls_;
+};
 
 std::string describe(const Experiment& experiment, const Difference& difference) {
   std::string text = experiment.starts_old ? "To reproduce it, call this on the old program:\n"
                                            : "To reproduce it, call this on a new machine:\n";
-  std::set<std::uint64_t> calls;
-  bool is_old = experiment.starts_old;
-  std::uint32_t version = 0;
-  for (const Step& step : experiment.steps) {
-    const bool applies = step.kind == Step::Kind::apply;
-    if (applies && step.command.context.version != version) {
-      version = step.command.context.version;
-      text += "  (version " + std::to_string(version) + " takes effect)\n";
-    }
-    text +=
-        "  " + describe(step, applies && !calls.insert(step.command.call).second, is_old) + "\n";
-    if (step.kind == Step::Kind::change_program) is_old = !is_old;
-  }
+  Narrator narrator(experiment);
+  for (const Step& step : experiment.steps) text += "  " + narrator.describe(step) + "\n";
   return text + "Then " + difference.text + ".\n";
 }
 

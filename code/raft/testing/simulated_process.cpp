@@ -89,6 +89,9 @@ void SimulatedProcess::crash(bool loses_power) {
   } else {
     disk_.kill();
   }
+  for (auto& [request, done] : std::exchange(queued_, {})) {
+    callers_[++calls_] = {request.kind == net::Request::Kind::read, std::move(done)};
+  }
   for (auto& [number, caller] : std::exchange(callers_, {})) {
     caller.done(caller.is_read ? net::rejection(net::Cause::stopped, why_down_)
                                : net::unknown_outcome(net::Cause::stopped, why_down_));
@@ -117,6 +120,7 @@ void SimulatedProcess::submit_queued() {
 }
 
 net::ReplicaCore::Outputs* SimulatedProcess::tick() {
+  if (run_) run_->core.tick();
   submit_queued();
   if (!run_) return nullptr;
   auto& [machine, runner, core, work, views] = *run_;
@@ -124,7 +128,6 @@ net::ReplicaCore::Outputs* SimulatedProcess::tick() {
   for (std::uint64_t count = random_.between(0, 30); count > 0 && !disk_.idle(); --count) {
     core.completed(disk_.perform_next().value());
   }
-  core.tick();
   for (core.proceed(); core.take_work(work); core.proceed()) {
     runner.run(work);
     core.finish_work(work);

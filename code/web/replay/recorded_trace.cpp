@@ -156,7 +156,9 @@ class TraceBuilder {
     emit(trace::Applied{applied.index, applied.command, applied.result});
   }
   void convert(const Recording::Note& note) { emit(trace::Caption{note.text}, false); }
-  void convert(const Recording::Failed& failed) { emit(trace::Violated{"The test", failed.facts}); }
+  void convert(const Recording::Failed& failed) {
+    emit(trace::Violated{"The state machine's contract", failed.facts});
+  }
 
   Trace& trace_;
   const Recording::Event* event_ = nullptr;

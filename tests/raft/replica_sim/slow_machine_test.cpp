@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -57,6 +58,19 @@ TEST_P(SlowMachines, CommandsOfThreeSecondsCauseNoElection) {
     expect_a_leader_throughout(cluster, 4s);
   }
   EXPECT_EQ(cluster.succeeded, 4);
+}
+
+TEST_P(SlowMachines, ACommandWithARequestIdMayWaitLongerThanTheResends) {
+  Cluster cluster(0ms, seed(), members());
+  for (Replica* const replica : all_of(cluster)) replica->max_call_time = 4s;
+  for (const char* const id : {"a", "b", "c"}) {
+    net::Result result = "pending";
+    const net::Request request{.bytes = std::string(id) + " k=1", .request_id = id};
+    cluster.replicas.submit(cluster.follower(), request, [&](const auto& own) { result = own; });
+    cluster.run(2 * request_timeout);
+    EXPECT_TRUE(result) << result.error().message;
+    EXPECT_NE(result, "pending");
+  }
 }
 
 TEST_P(SlowMachines, SnapshotsOfThreeSecondsLeaveNoOutcomeUnknown) {

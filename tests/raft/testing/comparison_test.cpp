@@ -46,6 +46,7 @@ TEST(AnUndeclaredUpgrade, is_noticed_when_it_replays_a_command_that_was_refused)
   count(cluster.leader(), 5);
   ASSERT_EQ(cluster.leader().propose("double"), "unknown command");
   count(cluster.leader(), 50);
+  cluster.run_for(1s);
   const SimulatedReplica odd = cluster.follower();
   odd.restart(undeclared());
   EXPECT_TRUE(cluster.run_until([&] { return odd.status().stopped.has_value(); }, 400ms));
@@ -82,6 +83,26 @@ TEST(ADivergedReplica, keeps_running_while_the_majority_needs_it) {
               Contains(HasSubstr("replica 1 has another result")).Times(1));
   cluster.replica(3).restart();
   EXPECT_TRUE(cluster.run_until([&] { return cluster.replica(1).status().stopped.has_value(); }));
+}
+
+TEST(ADifference, ends_when_a_snapshot_replaces_the_state) {
+  Cluster cluster({.machine = counter(), .replicas = 4});
+  count(cluster.leader(), 1);
+  for (const ReplicaId id : {1U, 2U}) cluster.replica(id).restart(undeclared());
+  ASSERT_TRUE(cluster.replica(3).transfer_leadership(3));
+  ASSERT_TRUE(cluster.replica(3).propose("double"));
+  ASSERT_TRUE(
+      cluster.run_until([&] { return cluster.replica(3).status().differs_from.size() == 2; }));
+  // The partition is too short for the others to forget replica 1.
+  cluster.partition({1});
+  for (int i = 0; i < 40; ++i) cluster.replica(3).propose("add", nullptr);
+  cluster.run_for(110ms);
+  cluster.heal();
+  ASSERT_TRUE(
+      cluster.run_until([&] { return counter_of(cluster.replica(1)).restored.index > 10; }));
+  cluster.run_for(100ms);
+  EXPECT_FALSE(cluster.replica(3).status().differs_from.contains(1));
+  EXPECT_FALSE(cluster.replica(1).status().differs_from.contains(3));
 }
 
 TEST(Results, that_all_differ_stop_no_replica) {

@@ -118,7 +118,7 @@ TEST(Fuzz, finds_a_retry_that_charges_twice) {
   FuzzOptions options = box_office_test(Mistake::none);
   options.command = [](raft::Random&) { return "pay n1"; };
   options.retry = Retry::without_request_id;
-  expect_failure(options, Cause::retry, "apply(\"pay n1\"), repeated by its client");
+  expect_failure(options, Cause::retry, "its client has repeated it");
 }
 
 TEST(Fuzz, finds_what_an_upgrade_does_not_gate) {

@@ -41,6 +41,15 @@ TEST_F(Hooks, a_wrong_use_throws) {
   EXPECT_THROW(cluster.leader(), std::runtime_error);
 }
 
+TEST_F(Hooks, a_call_does_not_survive_a_crash) {
+  Result result = "pending";
+  follower.propose("add", [&](const Result& own) { result = own; });
+  follower.crash();
+  EXPECT_THAT(result, is_unknown(stopped));
+  follower.restart();
+  EXPECT_EQ(follower.read(""), "0");
+}
+
 TEST_F(Hooks, apply_and_restore_learn_their_entry) {
   follower.crash();
   count(leader, 40);
@@ -151,6 +160,13 @@ TEST_F(Hooks, a_command_that_misses_its_deadline_never_takes_effect) {
   EXPECT_LE(cluster.now() - start, 70ms);
   EXPECT_THAT(follower.read({.timeout = 20ms}, ""), testing::Not(Result("0")));
   EXPECT_EQ(follower.read(""), "0");
+}
+
+TEST_F(Hooks, the_leader_gives_a_very_short_deadline_a_chance) {
+  ASSERT_TRUE(follower.read(""));
+  EXPECT_THAT(follower.propose({.timeout = 9ms}, "add"), is_unknown(timed_out));
+  cluster.run_for(100ms);
+  EXPECT_EQ(follower.read(""), "1");
 }
 
 TEST_F(Hooks, a_deadline_may_be_longer_than_the_default) {

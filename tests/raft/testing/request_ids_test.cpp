@@ -20,7 +20,7 @@ Result once(const SimulatedReplica& replica, const std::string& id) {
 TEST(ARequestId, returns_the_first_result_at_any_replica_after_snapshots_and_crashes) {
   Cluster cluster({.machine = counter()});
   cluster.leader();
-  cluster.replica(3).crash();
+  cluster.replica(3).crash();  // a founder does not hold the first ID back
   ASSERT_EQ(once(cluster.leader(), "a"), "1");
   count(cluster.leader(), 40);
   for (ReplicaId id = 1; id <= 3; ++id) cluster.replica(id).lose_power();

@@ -168,6 +168,21 @@ TEST_F(WithRelease09, a_member_that_is_down_counts_as_old_until_it_has_been_seen
   EXPECT_THAT(once(1), is_rejected(not_ready, "replica 3 has not confirmed it"));
 }
 
+TEST_F(WithRelease09, a_member_that_is_down_may_have_gone_back_to_it) {
+  simulation.old_releases.clear();
+  restart(3);
+  ASSERT_TRUE(simulation.call(3, raft::net::make_proposal({}, "add")));
+  simulation.run_until([] { return false; }, 1s);
+  simulation.crash(3, false);
+  EXPECT_THAT(once(1), is_rejected(not_ready, "replica 3 has not confirmed it"));
+}
+
+TEST_F(WithRelease09, it_can_take_over_the_leadership) {
+  elect(1);
+  EXPECT_TRUE(simulation.call(1, raft::net::make_transfer(3)));
+  EXPECT_EQ(simulation.process(3).status().leader, 3U);
+}
+
 TEST_F(WithRelease09, it_cannot_join_once_the_new_format_is_in_use) {
   simulation.old_releases = {4};
   restart(3);
