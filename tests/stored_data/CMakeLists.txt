@@ -38,7 +38,7 @@ if(TARGET raft-net)
   tests_use(key-list)
   add_test(NAME stored-data.replica COMMAND ${PYTHON} -B
     ${CMAKE_CURRENT_SOURCE_DIR}/replica_directory_test.py $<TARGET_FILE:counting-replica>
-    $<TARGET_FILE:key-list>)
+    $<TARGET_FILE:key-list> $<TARGET_FILE:raft-program>)
   set_tests_properties(stored-data.replica PROPERTIES RUN_SERIAL ON)
 endif()
 

@@ -1,17 +1,19 @@
 """The library opens and recovers a replica's directory from each earlier release with nothing lost.
 
-    replica_directory_test.py REPLICA KEY_LIST
+    replica_directory_test.py REPLICA KEY_LIST RAFT
 
-REPLICA is replica.cpp, and KEY_LIST is ../raft/net/key_list.cpp.
+REPLICA is replica.cpp, KEY_LIST is ../raft/net/key_list.cpp, and RAFT is the program `raft`.
 Needs the loopback ports 44956 to 44960.
 """
 
+import os
 import shutil
 import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 from fixed_ports import reserved
 
@@ -20,7 +22,7 @@ sys.path.append(str(HERE.parent / "raft/net"))
 
 from key_list import ReplicaTest, contents, eventually  # noqa: E402
 
-REPLICA, KEY_LIST = (Path(path).resolve() for path in sys.argv[1:3])
+REPLICA, KEY_LIST, RAFT = (Path(path).resolve() for path in sys.argv[1:4])
 PORT = 44960
 CLUSTER_PORTS = {1: 44956, 2: 44957, 3: 44958, 4: 44959}
 FOUNDERS = (1, 2, 3)
@@ -125,6 +127,43 @@ class WithIncarnations(ReplicaTest):
         for replica in run_two():
             replica.destroy()
         self.check([*run_two(), *self.start_all("early", 3)], "1 2 3")
+
+
+class WithRequestIds(ReplicaTest):
+    """Each of 250 keys was its own request ID. Version 2 is in the snapshots, and 3 in the logs."""
+
+    program = KEY_LIST
+
+    def setUp(self):
+        super().setUp()
+        self.enterContext(reserved(CLUSTER_PORTS.values()))
+        self.enterContext(mock.patch.dict(os.environ, KEY_LIST_VERSION="3"))
+        self.addresses |= {number: f"127.0.0.1:{port}" for number, port in CLUSTER_PORTS.items()}
+        subprocess.run(["tar", "-xJf", HERE / "a5bd430d/format-3/replicas.tar.xz"],
+                       cwd=self.folder, check=True)
+
+    def check(self, replica):
+        for key in ("1", "250"):
+            self.assertEqual(replica.repeat(f"once {key}"), key)
+        self.assertEqual(replica.repeat("keys"), keys_up_to(250))
+        self.assertEqual(replica.call("version"), "3")
+
+    def test_three_replicas(self):
+        for replica in [self.start("extended", number, FOUNDERS) for number in FOUNDERS]:
+            self.check(replica)
+
+    def test_a_recovery_and_a_new_member(self):
+        self.recover(self.folder / "extended-2", 2)
+        self.check(self.add(self.start("new", 2), "new", 5))
+
+    def test_the_log_can_be_verified_and_listed(self):
+        def wal(verb):
+            return subprocess.check_output([RAFT, "wal", verb, self.folder / "extended-1/log"],
+                                           encoding="utf-8")
+
+        self.assertIn("request IDs or versions are in use", wal("verify"))
+        self.assertIn("command with request ID 250, 3 bytes: 250", wal("dump"))
+        self.assertIn("version 3 of the state machine", wal("dump"))
 
 
 class Survivor(ReplicaTest):
