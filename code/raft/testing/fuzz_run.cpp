@@ -152,8 +152,9 @@ void FuzzRun::attempt(const Operation& operation) {
 void FuzzRun::upgrade() {
   if (!options_.upgraded_machine || begun_ < upgrade_at_) return;
   const auto is_old = [this](ReplicaId id) { return !upgraded_.contains(id); };
-  const auto next = std::ranges::find_if(members_, is_old);
-  if (next == members_.end()) return;
+  // A replica that is still being added would not hold the new version back, so it goes first.
+  const auto next = std::find_if(members_.rbegin(), members_.rend(), is_old);
+  if (next == members_.rend()) return;
   const ReplicaId id = *next;
   simulation_.stop(id);
   upgraded_.insert(id);
