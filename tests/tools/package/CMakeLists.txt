@@ -66,6 +66,7 @@ add_test(NAME package.dictionary COMMAND dictionary-tests --gtest_brief=1)
 
 # The manual's examples of the test cluster, and of a service's calls.
 test_program(ledger-tests raft-testing ${PROJECT_SOURCE_DIR}/examples/ledger/cluster_test.cpp)
+target_include_directories(ledger-tests PRIVATE ${PROJECT_SOURCE_DIR}/examples/ledger)
 add_test(NAME package.ledger COMMAND ledger-tests --gtest_brief=1)
 add_executable(ledger-fuzz ${PROJECT_SOURCE_DIR}/examples/ledger/fuzz_test.cpp)
 target_link_libraries(ledger-fuzz PRIVATE raft::testing)
