@@ -22,10 +22,9 @@ struct Snapshot {
   Command members = {};         ///< the members then, as the content of that entry
   std::uint64_t size = 0;       ///< of the state, in bytes
   std::uint32_t checksum = 0;   ///< of the state
-  /// The state starts with the effects of EntryKind::extension. Files and messages have this in
-  /// their headers, so it is not among the fields.
-  bool extended = false;
+  bool extended = false;        ///< only in raft::net: the state starts with its request IDs
 
+  // Files and messages have `extended` in their headers.
   auto fields() const {
     return std::make_tuple(last, members_since, members.bytes(), size, checksum);
   }
