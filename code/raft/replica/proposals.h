@@ -2,6 +2,7 @@
 /// @file
 /// The commands that this replica appends as the leader, until their entries are applied.
 
+#include <cstdint>
 #include <deque>
 #include <string>
 #include <vector>

@@ -109,6 +109,17 @@ TEST(ANewCluster, starts_at_its_founders_lowest_version) {
   }
 }
 
+TEST(ANewCluster, holds_its_first_command_until_it_knows_all_versions) {
+  Cluster cluster({.machine = counter()});
+  cluster.leader();
+  cluster.replica(3).crash();
+  for (const ReplicaId id : {1U, 2U}) cluster.replica(id).restart(second_release());
+  EXPECT_THAT(cluster.leader().propose("double"),
+              is_rejected(not_ready, "replica 3 has not reported its own"));
+  cluster.replica(3).restart(second_release());
+  EXPECT_EQ(cluster.leader().propose("double"), "0");
+}
+
 class WithRelease09 : public testing::Test {
  protected:
   WithRelease09() {
