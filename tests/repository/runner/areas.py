@@ -1,6 +1,7 @@
 """The areas (areas.toml), CI's shares (shares.toml), and the tests that a command selects."""
 
 import difflib
+import os
 import re
 import tomllib
 from collections.abc import Iterator, Sequence
@@ -53,8 +54,10 @@ class Selection:
         options = ["--preset", self.preset]
         for labels in filter(None, (self.kinds, self.folders)):  # a test must match each -L
             options += ["-L", f"^({'|'.join(labels)})$"]
+        # .ci/run names folders to leave out if it is short of time.
+        omitted = "|".join([DEFAULT, *os.environ.get("RAFT_CI_OMIT", "").split()])
         for option, pattern in (("-R", self.tests), ("-E", self.not_tests),
-                                ("-LE", f"^{DEFAULT}$" if self.after_default else "")):
+                                ("-LE", f"^({omitted})$" if self.after_default else "")):
             options += [option, pattern] if pattern else []
         return options
 

@@ -5,6 +5,7 @@ import re
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 from areas import SHARE, Table, UsageError
 
@@ -40,6 +41,11 @@ class Arguments(unittest.TestCase):
         self.assertNotIn("kubernetes", needs("raftd", "long", "sanitizers"))
         self.assertNotIn("java", needs("exercises", SHARE + "quick"))
         self.assertIn("java", needs("exercises", "long"))
+
+    def test_ci_can_leave_out_the_quick_tests_of_some_folders(self) -> None:
+        with mock.patch.dict("os.environ", RAFT_CI_OMIT="plain exercises"):
+            options = TABLE.share("quick").ctest_options()
+        self.assertEqual(options[-2:], ["-LE", "^(default|plain|exercises)$"])
 
     def test_each_mistake_has_a_remedy(self) -> None:
         for words, message in ((["raft", "sin"], r"(?s)'sin'\. Did you mean 'sim'.*lint +linters"),

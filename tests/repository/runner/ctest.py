@@ -24,6 +24,7 @@ def usable_cores() -> int:
 def run(selection: Selection) -> list[Result]:
     # The user's environment and a preset's `jobs` both take precedence.
     environment = {"CTEST_PARALLEL_LEVEL": str(usable_cores()), **os.environ}
+    environment.pop("RAFT_CI_OMIT", None)  # the runner's own tests must not see it
     with tempfile.TemporaryDirectory() as folder:
         junit = Path(folder, "junit.xml")
         done = subprocess.run(["ctest", *selection.ctest_options(), "--output-junit", str(junit),
