@@ -60,7 +60,7 @@ struct Recording {
   struct Event {
     std::chrono::milliseconds time{0};
     net::ReplicaId replica = 0;  ///< 0 if it concerns all
-    What what = {};
+    What what;
   };
 
   std::vector<Event> events = {};
