@@ -44,6 +44,7 @@ class FuzzRun {
   void inject_fault();
   void end_faults();
   bool has_settled();
+  bool may_be_outdated(ReplicaId id) const;
   void check_running();
 
   const FuzzOptions& options_;
@@ -92,7 +93,7 @@ void FuzzRun::record(ReplicaId id, Recording::What what) {
 void FuzzRun::start(ReplicaId id) {
   if (simulation_.process(id).core() != nullptr) return;
   simulation_.start(id, checker_.factory(id, upgraded_.contains(id)));
-  if (simulation_.process(id).core() != nullptr) return;
+  if (simulation_.process(id).core() != nullptr || may_be_outdated(id)) return;
   checker_.fail(0, {"S" + std::to_string(id) + " cannot start",
                     0,
                     {simulation_.process(id).status().stopped.value_or("")}});
@@ -224,10 +225,16 @@ bool FuzzRun::has_settled() {
   });
 }
 
+// A replica that is not a member yet, or any longer, does not hold a new version back.
+bool FuzzRun::may_be_outdated(ReplicaId id) const {
+  return options_.upgraded_machine && !upgraded_.contains(id) &&
+         std::ranges::count(changes_, id, &Request::member) > 0;
+}
+
 void FuzzRun::check_running() {
   for (const ReplicaId id : members_) {
     const net::ReplicaCore* const core = simulation_.process(id).core();
-    if (core == nullptr || !core->stopped()) continue;
+    if (core == nullptr || !core->stopped() || may_be_outdated(id)) continue;
     const net::ReplicaStatus status = core->status();
     checker_.fail(id,
                   {"S" + std::to_string(id) + " stopped", status.applied_index, {*status.stopped}});

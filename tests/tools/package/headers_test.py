@@ -37,7 +37,7 @@ class InstalledHeaders(unittest.TestCase):
         self.check_compiles(headers(INCLUDE, "raft"), INCLUDE)
 
     def test_the_other_wings_compile_with_a_second_one(self):
-        self.assertCountEqual(os.listdir(OTHER_WINGS), ["analysis", "raftd", "sim"])
+        self.assertCountEqual(os.listdir(OTHER_WINGS), ["analysis", "raftd", "sim", "web"])
         self.check_compiles(headers(OTHER_WINGS, "*"), INCLUDE, OTHER_WINGS)
 
 
