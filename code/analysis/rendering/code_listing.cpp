@@ -171,19 +171,16 @@ void drop_counts(ListedFunction& function) {
 CodeListing list_code(const CodePath& path) {
   CodeListing listing;
   for (const CodePath::Call& call : path.calls) listing.push_back(list_function(path, call));
-  if (!listing.empty() && is_library_function(*listing.front().source)) {
-    fold_library_functions(listing);
-    for (ListedFunction& function : listing) {
-      if (function.folded) drop_counts(function);
-    }
-    return listing;
-  }
+  const bool is_library = !listing.empty() && is_library_function(*listing.front().source);
+  if (is_library) fold_library_functions(listing);
   for (std::size_t i = 0; i < listing.size(); ++i) {
     ListedFunction& function = listing[i];
-    const bool essential = i == 0 || path.calls[i].stopped || ran_bug(function);
-    function.incidental =
-        !essential && (function.incidental || only_incidental_callers(listing, function));
-    function.folded = !essential && (function.incidental || function.lines.size() == 1);
+    if (!is_library) {
+      const bool essential = i == 0 || path.calls[i].stopped || ran_bug(function);
+      function.incidental =
+          !essential && (function.incidental || only_incidental_callers(listing, function));
+      function.folded = !essential && (function.incidental || function.lines.size() == 1);
+    }
     if (function.folded) drop_counts(function);
     if (!path.calls[i].stopped) continue;
     for (std::size_t caller = 0; caller < i; ++caller) mark_pending_call(listing[caller], function);

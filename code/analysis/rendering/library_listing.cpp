@@ -74,10 +74,11 @@ bool is_const_function(const ListedFunction& function) {
   return function.lines.front().text.contains(") const {");
 }
 
-// A disabled rule or a bug is what the user has come to see.
+// A disabled rule, a bug or a crash is what the user has come to see.
 bool is_altered(const ListedFunction& function) {
-  return ran_bug(function) ||
-         std::ranges::count(function.lines, LineState::disabled, &ListedLine::state) > 0;
+  return ran_bug(function) || std::ranges::any_of(function.lines, [](const ListedLine& line) {
+           return line.state == LineState::disabled || line.state == LineState::stopped;
+         });
 }
 
 // Whether the statement is a call of this function, perhaps after an `if` or a `for`.
@@ -171,7 +172,8 @@ class LibraryFolder {
 }  // namespace
 
 bool is_library_function(const marks::Function& function) {
-  return std::string_view(function.path).starts_with("code/raft/");
+  const std::string_view path = function.path;
+  return path.starts_with("code/raft/") || path == "library_raft.h";
 }
 
 void fold_library_functions(CodeListing& listing) { LibraryFolder(listing).fold(); }

@@ -16,7 +16,7 @@
 
 namespace raft {
 
-/// Whether the function is in code/raft/.
+/// Whether the function is in code/raft/, or in a reader's copy of its Raft.
 bool is_library_function(const marks::Function& function);
 
 /// Sets `folded` and `incidental` for each function of a library step, and removes the marks.

@@ -6,24 +6,27 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <utility>
 #include <variant>
 
 #include "analysis/invariants/raft_view.h"
 #include "analysis/invariants/step_events.h"
 #include "sim/library_host/library_steps.h"
 #include "sim/library_host/raft_digest.h"
+#include "sim/plain_host/server_call.h"
 #include "sim/simulation/host.h"
 #include "sim/simulation/rule_switch.h"
 
 namespace raft {
 
-/// @tparam Node  Raft, or one of the simulator's copies of it
+/// @tparam Node  Raft, one of the simulator's copies of it, or a reader's
 template <class Node>
 class RaftHost final : public Host {
  public:
   /// @param disabled  has an effect only on a copy with rule switches
   explicit RaftHost(const Setup& setup, RuleSet disabled = {})
       : disabled_(disabled), node_(setup) {}
+  RaftHost(Node node, RuleSet disabled) : disabled_(disabled), node_(std::move(node)) {}
 
   void step(const Input& input, Effects& effects, Occurrences& occurrences) override {
     take_step(input, effects, occurrences);
@@ -85,11 +88,12 @@ class RaftHost final : public Host {
 
   void run(const auto& input, const Effects& effects, const Occurrences& occurrences,
            const auto& step) {
-    disabled_rules = disabled_;
+    const plain_host::ServerCall call(disabled_);
     if constexpr (has_marks) {
       if (plain_host::is_recording()) {
         return library_steps::record(node_, input, effects, occurrences, step);
       }
+      if (plain_host::in_step_scope()) library_steps::begin(input);  // a crash report names it
     }
     step();
   }

@@ -36,7 +36,8 @@ void add_mine_option(CLI::App& command) {
   };
   const char* const in_repository =
       "Run your own code, from this folder or my/database;\n"
-      "--mine=FOLDER names another (docs/your-program.md)";
+      "--mine=FOLDER names another (docs/your-program.md).\n"
+      "run, campaign and shell also take exercise 15c's folder";
   const char* const installed = "Run your own code; only in the book's repository";
   command.add_flag("--mine")
       ->description(data_directory() ? installed : in_repository)

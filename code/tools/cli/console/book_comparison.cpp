@@ -31,6 +31,7 @@ bool has_each_problem(const ScenarioRun& books, const ScenarioRun& run, SameProb
 const char* likely_reason(const NodeType& written_for, const std::string& violated) {
   const unsigned chapter = reader_program()->chapter;
   if (!written_for.without.empty()) return "This run disables a rule.";
+  if (written_for.is_library) return "The scenario asks for more than the library guarantees.";
   if (find_liveness_demand(violated)) {
     if (chapter < 10)
       return "Pre-vote and check-quorum, which protect liveness, come in chapter 10.";

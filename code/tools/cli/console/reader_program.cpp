@@ -30,17 +30,44 @@ ReaderState& reader_state() {
 }
 
 void announce_program(const ReaderProgram& program) {
-  if (program.chapter <= last_plain_chapter) {
+  if (program.is_library()) {
+    fmt::print("Running your code: the library's node in {}.\n", program.folder);
+  } else if (program.chapter <= last_plain_chapter) {
     fmt::print("Running your code: chapter {}'s program in {}.\n", program.chapter, program.folder);
   } else {
     fmt::print("Running your code: chapter {}'s raft.h in {}.\n", program.chapter, program.folder);
     fmt::print("The rest of the database is the book's, from chapter {}.\n", last_plain_chapter);
   }
+  fmt::print("{}", program.note);
 }
 
 // Chapters 11 and 12 leave raft.h as it is.
 bool can_behave_differently(unsigned readers_chapter, unsigned chapter) {
   return readers_chapter != chapter && (chapter < last_plain_chapter || readers_chapter >= 13);
+}
+
+// The chapter that a run on this node is written for, or why the program cannot run it.
+std::expected<unsigned, std::string> chapter_for(const NodeType& node,
+                                                 const ReaderProgram& program) {
+  const auto cannot_replace = [&](const char* what) {
+    return std::unexpected(
+        fmt::format("node '{}' is the book's {}, which your code cannot replace.\n"
+                    "Leave out --mine, or try your code in its place with --node {}.",
+                    node.name, what, default_node_name()));
+  };
+  if (node.name.starts_with("naive-")) return cannot_replace("naive protocol");
+  if (node.is_library != program.is_library()) {
+    return cannot_replace(node.is_library ? "library" : "plain Raft");
+  }
+  if (node.is_library) return library_chapter;
+  if (node.name == "plain-before-no-op") return cannot_replace("draft of chapter 4");
+  const auto position = std::ranges::find(plain_nodes, node.name) - plain_nodes.begin();
+  const unsigned chapter = first_plain_chapter + static_cast<unsigned>(position);
+  if (chapter <= program.chapter) return chapter;
+  return std::unexpected(
+      fmt::format("this needs chapter {}'s program, but {} has chapter {}'s.\n"
+                  "Leave out --mine to run the book's code.",
+                  chapter, program.folder, program.chapter));
 }
 
 }  // namespace
@@ -55,7 +82,8 @@ std::string_view plain_node_of(unsigned chapter) {
 
 std::string_view default_node_name() {
   const auto& program = reader_program();
-  return program ? plain_node_of(program->chapter) : "raft";
+  if (!program) return "raft";
+  return program->is_library() ? "availability" : plain_node_of(program->chapter);
 }
 
 std::expected<void, std::string> use_reader_program(const NodeType& node) {
@@ -64,22 +92,8 @@ std::expected<void, std::string> use_reader_program(const NodeType& node) {
   if (!node.bug.empty()) {
     return std::unexpected("--bug runs the book's code; remove either --bug or --mine");
   }
-  const auto position = std::ranges::find(plain_nodes, node.name) - plain_nodes.begin();
-  const unsigned chapter = first_plain_chapter + static_cast<unsigned>(position);
-  if (chapter > last_plain_chapter) {
-    const char* what = node.name.starts_with("naive-") ? "naive protocol" : "library";
-    if (node.name == "plain-before-no-op") what = "draft of chapter 4";
-    return std::unexpected(
-        fmt::format("node '{}' is the book's {}, which your code cannot replace.\n"
-                    "Leave out --mine, or try your code in its place with --node {}.",
-                    node.name, what, default_node_name()));
-  }
-  if (chapter > program->chapter) {
-    return std::unexpected(
-        fmt::format("this needs chapter {}'s program, but {} has chapter {}'s.\n"
-                    "Leave out --mine to run the book's code.",
-                    chapter, program->folder, program->chapter));
-  }
+  const auto chapter = chapter_for(node, *program);
+  if (!chapter) return std::unexpected(chapter.error());
   NodeType replacement = node;
   if (const auto marked = program->set_factories(replacement); !marked) {
     return std::unexpected(
@@ -92,11 +106,11 @@ std::expected<void, std::string> use_reader_program(const NodeType& node) {
 
   if (replaced.empty()) announce_program(*program);
   if (std::ranges::count(replaced, node.name, &NodeName::name) == 0) {
-    if (can_behave_differently(program->chapter, chapter)) {
+    if (can_behave_differently(program->chapter, *chapter)) {
       fmt::print(
           "This run was written for chapter {}. A later program can behave differently,\n"
           "so an unmet expectation need not be a mistake of yours.\n",
-          chapter);
+          *chapter);
     }
     fmt::print("\n");
   }

@@ -1,7 +1,7 @@
 #pragma once
 /// @file
-/// The reader's own program, which `./learn COMMAND --mine` runs in place of the book's plain Raft.
-/// Nothing here is thread-safe.
+/// The reader's own program, which `./learn COMMAND --mine` runs in place of the book's plain Raft,
+/// or of the library's. Nothing here is thread-safe.
 
 #include <cstdint>
 #include <expected>
@@ -32,16 +32,22 @@ struct FailedRun {
   std::function<void()> repeat;
 };
 
+/// The chapter whose program is a copy of the library's Raft.
+inline constexpr unsigned library_chapter = 15;
+
 /// The code that raft-mine was linked with (cli/mine/).
 struct ReaderProgram {
-  unsigned chapter = 0;  ///< from 2 to 13
+  unsigned chapter = 0;  ///< from 2 to 13, or library_chapter
   std::string folder;    ///< as messages name it
   std::string option;    ///< "--mine" or "--mine=FOLDER", quoted for a shell
-  /// Makes a plain node run this code. The error is a disabled rule that no line is marked with.
+  /// Makes a node run this code. The error is a disabled rule that no line is marked with.
   std::expected<void, std::string> (*set_factories)(NodeType& type) = nullptr;
   std::optional<FirstDifference> (*compare)(const FailedRun& run) = nullptr;
   std::string why_not_compared = {};  ///< a clause, if `compare` is null
   std::string command = {};           ///< the whole command line, quoted for a shell
+  std::string note = {};              ///< lines to print before the first run
+
+  bool is_library() const { return chapter == library_chapter; }
 };
 
 /// None in the ordinary raft program.
@@ -61,8 +67,8 @@ std::expected<void, std::string> use_reader_program(const NodeType& node);
 /// Whether use_reader_program() has replaced this node.
 bool runs_reader_program(const NodeName& node);
 
-/// A replaced node as it would be if the reader had typed the book's code, up to chapter 10. None
-/// for any other node.
+/// A replaced node as it would be if the reader had typed the book's code, up to chapter 10, or
+/// had not changed the library's. None for any other node.
 std::optional<NodeType> with_books_code(const NodeType& node);
 
 /// Whether the node runs a reader's program that may be compared with the book's step by step.
