@@ -35,9 +35,11 @@ sys.path.insert(0, str(ROOT / "exercises/tutor"))
 import figures  # noqa: E402
 import migration  # noqa: E402
 import own_raft  # noqa: E402
-from exercise import KINDS, BadExercise, Exercise, all_exercises, chapter_name, load  # noqa: E402
+from exercise import (KINDS, SCENARIO_HELP, BadExercise, Exercise, all_exercises,  # noqa: E402
+                      chapter_name, load)
 from made_into import builder  # noqa: E402
 from main_path import main_path, more_exercises  # noqa: E402
+from parts import PARTS  # noqa: E402
 from playground import is_live  # noqa: E402
 from program import questions_of  # noqa: E402
 from setting import homes_of_types  # noqa: E402
@@ -147,7 +149,7 @@ def about(exercise):
     reading = f'See "{exercise.section}" in' if exercise.section else "This exercise uses all of"
     return (f"*{facts(exercise)}. Your task is to {KINDS[exercise.kind]}.*\n\n"
             f"{reading} [chapter {int(exercise.chapter[:2])}]({chapter})."
-            f"{homes(exercise)}")
+            f"{homes(exercise)}" + (f" {SCENARIO_HELP}" if exercise.asks_for_scenario else ""))
 
 
 def in_terminal(exercise):
@@ -264,6 +266,15 @@ def on_finished(app, problem):
                        ("page.js", "page.css"))
 
 
+def parts_json() -> str:
+    """The exercises of each part, for the count in code/web/exercise/marks.js."""
+    exercises = all_exercises()
+    return json.dumps([{"title": part.title,
+                        "mainPath": [one.name for one in part.main_path(exercises)],
+                        "optional": [one.name for one in part.optional(exercises)]}
+                       for part in PARTS])
+
+
 class List(SphinxDirective):
     """The main path by chapter, and then the other exercises."""
 
@@ -277,7 +288,8 @@ class List(SphinxDirective):
             raise self.error(f"exercises: {problem}")
         if selection.isdigit():
             return lists[0][1:]  # the page has the heading
-        return [raw('<div class="exercise-keeping"></div>'), *lists]
+        return [raw(f'<div class="exercise-keeping" data-parts="{escape(parts_json())}"></div>'),
+                *lists]
 
     def section(self, anchor, title, exercises):
         """A heading that appears in the page's table of contents, and the chapter's cards."""

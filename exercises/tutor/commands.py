@@ -8,12 +8,14 @@ import time
 
 import own_raft
 from buggy_program import write_buggy_program
-from exercise import KINDS, MEDALS, chapter_name, set_aside
+from exercise import KINDS, MEDALS, SCENARIO_HELP, Exercise, chapter_name, set_aside
 from hints import give_hint, help_with
 from locations import localized
 from look import compact, fits, page, rule, style, width, working, wrapped
 from main_path import main_path, more_exercises, order_after
+from parts import PARTS, Part, part_of
 from program import CannotTell, known, text_of
+from progress import Book
 from retired import retired_named
 from setting import give_compile_flags, homes_of_types
 from verdict import verdict
@@ -81,30 +83,36 @@ def current(exercises, book):
 
 def list_all(exercises, book, _word, note=""):
     now = current(exercises, book)
-    print(style(progress_line(exercises, book), "bold"))
-    path = main_path(exercises)
-    groups = {chapter_title(chapter): [e for e in path if e.chapter == chapter]
-              for chapter in chapters_of(path)}
+    for part in PARTS:
+        if not (path := part.main_path(exercises)):
+            continue
+        print(style(progress_line(part, exercises, book), "bold") + "\n")
+        for chapter in chapters_of(path):
+            list_group(chapter_title(chapter), [e for e in path if e.chapter == chapter], book, now)
     if more := more_exercises(exercises):
-        groups["More exercises"] = more
-    for title, group in groups.items():
-        print("\n" + rule(title))
-        for e in group:
-            print(line_of(e, book.of(e), e is now))
-    print("\n" + own_raft.line_in_list(book))
+        list_group("More exercises", more, book, now)
+    print(own_raft.line_in_list(book))
     if note:
         print("\n" + wrapped(note))
+    print()
+    if not now:
+        print("You have solved every exercise.")
+        return 0
     if sys.stdout.isatty():  # the start of the list has scrolled off the screen
-        print("\n" + style(progress_line(exercises, book), "bold"))
-        if now:
-            print("\n" + rule(chapter_title(now.chapter)))
-            for e in path + more:
-                if e is now or (e.step and e.chapter == now.chapter):
-                    print(line_of(e, book.of(e), e is now))
-    if now:
-        print("\n" + wrapped(f"▸ {now.label} is next. Run './learn exercise start' to see the "
-                             "task, or './learn exercise watch' to check it every time you save."))
+        print(style(progress_line(part_of(now), exercises, book), "bold") + "\n")
+        nearby = [e for e in main_path(exercises) + more
+                  if e is now or (e.step and e.chapter == now.chapter)]
+        list_group(chapter_title(now.chapter), nearby, book, now)
+    print(wrapped(f"▸ {now.label} is next. Run './learn exercise start' to see the task, or "
+                  "'./learn exercise watch' to check it every time you save."))
     return 0
+
+
+def list_group(title: str, group: list[Exercise], book: Book, now: Exercise | None) -> None:
+    print(rule(title))
+    for exercise in group:
+        print(line_of(exercise, book.of(exercise), exercise is now))
+    print()
 
 
 def chapter_title(chapter):
@@ -149,6 +157,8 @@ def task_text(exercise) -> str:
              style(wrapped(f"Difficulty {exercise.difficulty}; about {exercise.minutes} minutes; "
                            f"{taught}"), "dim"),
              "", page(exercise.goal())]
+    if exercise.asks_for_scenario:
+        lines += ["", wrapped(SCENARIO_HELP)]
     if exercise.in_cpp and (homes := homes_of_types(exercise.starter)):
         lines += ["", "Your file uses these declarations:"]
         lines += [style(f"  {', '.join(names)}: {file}", "dim") for file, names in homes.items()]
@@ -240,7 +250,7 @@ def is_done(exercise, book):
 
 
 def what_next(exercise, book, exercises, keys):
-    text = progress_line(exercises, book) + " "
+    text = progress_line(part_of(exercise), exercises, book) + " "
     if exercise.kind not in ("read", "break"):
         command = "Press d" if keys else f"Run './learn exercise diff {exercise.label}'"
         text += f"{command} to compare your solution with the book's. "
@@ -255,10 +265,12 @@ def count_solved(exercises, book):
     return sum(bool(book.of(e).solved) for e in exercises)
 
 
-def progress_line(exercises, book):
-    path = main_path(exercises)
-    return (f"{count_solved(exercises, book)} of {len(exercises)} exercises solved. "
-            f"Main path: {count_solved(path, book)} of {len(path)}.")
+def progress_line(part: Part, exercises: list[Exercise], book: Book) -> str:
+    """Optional exercises are counted separately, so that they never put off the end."""
+    path = part.main_path(exercises)
+    optional = count_solved(part.optional(exercises), book)
+    return (f"{part.title}: {count_solved(path, book)} of {len(path)} exercises solved"
+            + (f", and {optional} optional." if optional else "."))
 
 
 def following(exercises, book, exercise):

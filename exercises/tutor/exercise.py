@@ -51,6 +51,8 @@ CONDITIONS = ("expect", "happened", "never", "statements", "stale_read")    # do
 # In exercise.md, each is a stored block or a MyST directive.
 HELP = re.compile(r"\n(?:<!-- exercise-help -->|```\{exercise-help\})")
 SCENARIO = re.compile(r"(?s)<!-- scenario (\S+).*?<!-- end -->|```\{scenario\} (\S+)\n.*?```")
+SCENARIO_HELP = ("Scenarios have [a five-minute guide](/docs/scenario-patterns.md) and "
+                 "[a full reference](/docs/scenario-language.md).")
 MEDALS = ("bronze", "silver", "gold")
 
 
@@ -109,6 +111,10 @@ class Exercise:
     @property
     def in_cpp(self):
         return self.file.endswith(".h")
+
+    @property
+    def asks_for_scenario(self) -> bool:
+        return self.file.endswith(".raft")
 
     @property
     def extends_library(self) -> bool:

@@ -64,7 +64,7 @@ class Overlapping(unittest.TestCase):
         finish = self.start_paused("RAFT_PROGRAM", f"exec '{RAFT}' \"$@\"", "run", "1.2")
         for words in (("run", "2.3"), ("hint", "1.2"), ("solution", "1.2"), ("reset", "3.1")):
             self.house.tutor(*words)
-        self.assertIn("2 of 4 exercises solved", finish())
+        self.assertIn("2 of 3 exercises solved", finish())
         self.assertRegex(self.progress(), rf"{SLOW} +solved \S+ +hints 1 +solution seen\n")
         self.assertRegex(self.progress(), rf"(?s)now +{FAST}\n.*{FAST} +solved")
         self.assertNotIn("who-knows", self.progress())
@@ -88,7 +88,7 @@ class Overlapping(unittest.TestCase):
         with self.house.progress.open("a", encoding="utf-8") as file:
             file.write("03-replication/01-who-knows solved 2026-12-21\n")
         self.assertRegex(watch.communicate("lhq", timeout=300)[0],
-                         r"(?s)2 of 4 exercises solved.*Hint 2 of 3")
+                         r"(?s)2 of 3 exercises solved.*Hint 2 of 3")
         self.assertRegex(self.progress(), r"(?s)hints 2.*solved 2026-12-20.*solved 2026-12-21")
 
     def run_together(self, code, count=3):

@@ -29,6 +29,7 @@ import setting  # noqa: E402
 import verdict  # noqa: E402
 from exercise import BadExercise, all_exercises, load  # noqa: E402
 from extension import patched  # noqa: E402
+from parts import PARTS  # noqa: E402
 
 
 class Progress(unittest.TestCase):
@@ -64,7 +65,30 @@ class Looks(unittest.TestCase):
             screen.isatty = lambda: True
             commands.list_all(all_exercises(), book, "")
         self.assertRegex(" ".join(screen.getvalue().splitlines()[-20:]),
-                         "Main path: 0 of.* 4a .* 4f .*4b is next")
+                         r"Part I: 0 of \d+ exercises solved.* 4a .* 4f .*4b is next")
+
+    def test_progress_is_counted_by_part_and_optional_exercises_separately(self):
+        exercises = all_exercises()
+        solved = ("2b", "4.2", "7a", "10a")
+        book = mock.Mock(now="", of=lambda one: progress.Progress(
+            solved="2027-01-02" if getattr(one, "label", "") in solved else ""))
+        with contextlib.redirect_stdout(io.StringIO()) as screen:
+            commands.list_all(exercises, book, "")
+        _, *parts = re.split(r"(?m)^(?=Part )", screen.getvalue().split("More exercises")[0])
+        sizes = [part.count(" min\n") for part in parts]
+        self.assertEqual([part.splitlines()[0] for part in parts], [
+            f"Part I: 1 of {sizes[0]} exercises solved, and 1 optional.",
+            f"Part II: 2 of {sizes[1]} exercises solved.",
+            f"Part III: 0 of {sizes[2]} exercises solved.",
+            f"Part IV: 0 of {sizes[3]} exercises solved."])
+        storage = next(one for one in exercises if one.label == "7a")
+        self.assertRegex(commands.what_next(storage, book, exercises, keys=False), "^Part II: 2 of")
+
+    def test_the_parts_are_those_of_the_table_of_contents(self):
+        contents = (ROOT / "chapters/README.md").read_text(encoding="utf-8")
+        listed = {title: [int(number) for number in re.findall(r"(?m)^(\d+)\. ", text)]
+                  for title, text in re.findall(r"(?ms)^## (Part \w+):(.*?)(?=^## )", contents)}
+        self.assertEqual({part.title: list(part.chapters) for part in PARTS}, listed)
 
     def test_items_hang_together(self):
         shown = self.page("- one " + "word " * 12 + "\n- two")
@@ -371,7 +395,7 @@ class InTheTerminal(unittest.TestCase):
             self.house.progress.write_text(f"# mine\n{junk}\n", encoding="utf-8")
             done = self.house.tutor()
             self.assertIn(f"my/progress.txt:2: '{junk}'", " ".join(done.stderr.split()))
-            self.assertIn("0 of 4 exercises solved", done.stdout)
+            self.assertIn("0 of 3 exercises solved", done.stdout)
             self.house.tutor("hint", "1.2")
             self.assertIn(f"{junk}\n", self.house.progress.read_text(encoding="utf-8"))
 
@@ -488,7 +512,7 @@ class InTheTerminal(unittest.TestCase):
                                        encoding="utf-8-sig")
         listed = self.house.tutor()
         self.assertEqual(listed.stderr, "")
-        self.assertIn("1 of 4 exercises solved", listed.stdout)
+        self.assertIn("1 of 3 exercises solved", listed.stdout)
 
     def test_an_editor_is_told_how_a_file_is_compiled(self):
         self.house.tutor("start", "1.2")
@@ -552,7 +576,7 @@ class InTheTerminal(unittest.TestCase):
         self.assertIn("Next: 2b", done.stdout)
         self.assertRegex(self.house.progress.read_text(encoding="utf-8"),
                          r"02-broken-cable\s+solved 20\d\d-")
-        self.assertIn("1 of 4 exercises solved.", self.house.tutor().stdout)
+        self.assertIn("1 of 3 exercises solved.", self.house.tutor().stdout)
 
     def test_the_solution_is_shown_when_it_is_asked_for_twice(self):
         self.assertEqual(self.house.tutor("solution", "1.2").returncode, 1)

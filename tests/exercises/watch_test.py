@@ -62,7 +62,7 @@ class Watch(unittest.TestCase):
         self.terminal.wait_for(r"Not yet\..*2b(.|\n)*For a hint, press h(.|\n)*q quit")
         self.assertIn("\x1b[31m", self.terminal.screen("-e"))
         self.house.solve(NAME)
-        self.terminal.wait_for(r"Solved\..*2b(.|\n)*1 of 4 exercises solved(.|\n)*"
+        self.terminal.wait_for(r"Solved\..*2b(.|\n)*1 of 3 exercises solved(.|\n)*"
                                r"Next: 3b.*\(press n\)")
         self.assertIn("\x1b[32m", self.terminal.screen("-e"))
 
@@ -72,7 +72,7 @@ class Watch(unittest.TestCase):
         self.terminal.press("h")
         self.terminal.wait_for("Hint 2 of 3")
         self.terminal.press("l")
-        self.terminal.wait_for("0 of 4 exercises solved")
+        self.terminal.wait_for("0 of 3 exercises solved")
         self.terminal.press("g")
         self.terminal.wait_for("Write a scenario in which all five servers vote")
         self.terminal.press("n")

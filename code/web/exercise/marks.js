@@ -38,17 +38,33 @@ export function markWhatIsDone() {
   const keeping = document.querySelector('.exercise-keeping');
   (keeping ?? cards()[0])?.before(count);
   const buttons = keeping && new Keeping(keeping);
+  const parts = keeping
+    ? JSON.parse(keeping.dataset.parts)
+    : [{ mainPath: cards().map(nameOf), optional: [] }];
   const mark = () => {
     const all = everything();
     for (const card of cards()) markOne(card, all[nameOf(card)]);
-    const done = cards().filter((card) => all[nameOf(card)]?.solved).length;
-    count.textContent = done ? `${done} of ${cards().length} exercises solved.` : '';
+    const lines = parts.map((part) => progressLine(part, all)).filter(Boolean);
+    count.textContent = lines.join(' ');
     buttons?.show(Object.keys(all).length > 0);
   };
   mark();
   addEventListener('exercises-changed', mark);
   addEventListener('storage', mark); // in another window
   addEventListener('pageshow', mark); // on the way back
+}
+
+/**
+ * Counts a part's solved exercises as the tutor does. Returns '' if there is none.
+ * @param {{title?: string, mainPath: string[], optional: string[]}} part
+ * @param {Record<string, {solved?: string}>} progress
+ */
+function progressLine({ title, mainPath, optional }, progress) {
+  const [solved, extra] = [mainPath, optional]
+    .map((names) => names.filter((name) => progress[name]?.solved).length);
+  if (solved + extra === 0) return '';
+  return `${title ? `${title}: ` : ''}${solved} of ${mainPath.length} exercises solved` +
+    (extra ? `, and ${extra} optional.` : '.');
 }
 
 function markOne(card, { solved, mine, hints } = {}) {

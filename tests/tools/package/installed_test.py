@@ -119,7 +119,7 @@ class Exercises(Installed):
     def test_each_exercise_without_cpp_can_be_started_failed_and_solved(self):
         exercises = [one for one in self.all_exercises() if not one[2].endswith(".h")
                      and b'kind = "reproduce"' not in (one[1] / "exercise.toml").read_bytes()]
-        self.assertIn(f"0 of {len(exercises)} exercises solved", self.shell("raft exercise"))
+        self.assertRegex(self.shell("raft exercise"), r"Part I: 0 of \d+ exercises solved\.")
         self.assertEqual(list(self.home.iterdir()), [])
         for number, folder, name in exercises:
             with self.subTest(number):
@@ -130,8 +130,9 @@ class Exercises(Installed):
                 text = task + self.shell(f"raft exercise run {number}")
                 for command in re.findall(r"^ +(raft run .*)", text, re.MULTILINE):
                     self.assertNotIn("cannot read", self.shell(command + " 2>&1 >/dev/null", None))
-        self.assertIn(f"{len(exercises)} of {len(exercises)} exercises solved",
-                      self.shell("raft exercise list"))
+        listing = self.shell("raft exercise list")
+        self.assertEqual(listing.count("\n ✓ "), len(exercises))
+        self.assertIn("You have solved every exercise.", listing)
         self.assertTrue((self.home / "raft-exercises/progress.txt").exists())
         self.assertEqual(list(self.cwd.iterdir()), [])
 

@@ -236,3 +236,21 @@ for (const file of ['raft-playground.js', 'raft-module.js']) {
     await checked(page, 'Not yet');
   });
 }
+
+inBook('the list of exercises counts progress by part', 'docs/exercises.html', {}, async (page) => {
+  const solved = { solved: '2027-01-02' };
+  const exercises = {
+    [split]: solved, '04-safety/02-fallen-behind': solved, '07-storage/11-five-files': solved,
+  };
+  await page.locator('input[type=file]').setInputFiles({
+    name: 'progress.json',
+    mimeType: 'application/json',
+    buffer: Buffer.from(JSON.stringify({ 'raft-exercises': 1, exercises })),
+  });
+  const steps = (chapters) => page.locator('.exercise-link')
+    .filter({ hasText: new RegExp(`^Exercise (${chapters})[a-z]:`) }).count();
+  await page.getByText('Imported your progress on 3 exercises.').waitFor();
+  assert.equal(await page.locator('.exercise-count').innerText(),
+    `Part I: 1 of ${await steps('[1-6]')} exercises solved, and 1 optional. ` +
+    `Part II: 1 of ${await steps('[7-9]|10')} exercises solved.`);
+});
