@@ -101,6 +101,7 @@ function votersOf(server, everyone) {
 
 const detailCharWidth = 6; // pixels, on average
 const roleCharWidth = 7;
+const tallCard = 89; // pixels from the disc, for the role, the detail, the log and its marks
 
 // Words outside the disc, and no log.
 function drawWords({ card, strip }, server, spot) {
@@ -153,14 +154,18 @@ function drawCard({ card, strip, stripGroup }, server, spot, scene) {
   const [role, detail] = card.children;
   const { columns } = scene;
   const wide = columns.length ? columns.at(-1).x + columns.at(-1).width : 0;
-  const half = Math.max(wide / 2 + 14, 62);
+  // Without room for a second line, the detail joins the role, so that the marks stay in view.
+  const unusual = detailOf(server);
+  const joins = unusual && (spot.above ? spot.y : spot.height - spot.y) - spot.radius < tallCard;
+  const words = joins ? `${roleText(server)}, ${unusual}` : roleText(server);
+  const small = joins ? '' : unusual;
+  const half = Math.max(wide / 2 + 14, 62, (words.length * roleCharWidth) / 2);
   const x = Math.min(Math.max(spot.x, half), spot.width - half);
   const away = spot.above ? -1 : 1;
   const first = spot.y + away * (spot.radius + 27); // the middle of the role's line
   set(stripGroup, { display: null });
   set(role, { x, y: first + 4.5, style: null });
-  say(role, roleText(server));
-  const small = detailOf(server);
+  say(role, words);
   set(detail, { x, y: first + away * 16 + 4, style: null });
   say(detail, small);
   const rows = first + away * (small ? 28 : 13);

@@ -5,7 +5,7 @@
  *
  *     const { spots, rack } = placesOf(names, { width, height }, hasLogs);
  *
- * A spot is { name, angle, x, y, above, radius, width, isStacked }; `rack` is
+ * A spot is { name, angle, x, y, above, radius, width, height, isStacked }; `rack` is
  * { x, top, pitch, room }, or null if no logs stand in one; `racked` says whether they would;
  * `ring` is the size of what is left for the servers, and `rows` the height that the rack takes
  * from it. With `inRows`, the logs are in the rack even if there is room beside the servers, the
@@ -101,7 +101,8 @@ function spotsOf(names, { width, height }, racked, isStacked = false) {
     const angle = angles[i];
     const x = width / 2 + rx * Math.cos(angle);
     const y = middle + ry * Math.sin(angle);
-    spots.set(name, { name, angle, x, y, above: y < height / 2 - 1, radius, width, isStacked });
+    const above = y < height / 2 - 1;
+    spots.set(name, { name, angle, x, y, above, radius, width, height, isStacked });
   });
   return spots;
 }
