@@ -14,13 +14,12 @@ dependencies:
   - nlohmann_json>=3.12,<4
   - cli11>=2.7,<3
   - readline
-  - gtest>=1.17,<2
-  - gmock>=1.17,<2
-  - python>=3.11,<4
+  - gtest>=1.18,<2
+  - python>=3.11,<4  # conda chooses the latest for which it has a grpcio of libgrpc's version
   - bubblewrap  # [linux64]
 
   # The book. zig compiles the simulator to WebAssembly for its live figures.
-  - sphinx>=8.2,<9
+  - sphinx>=8.2,<9  # Breathe 4.36 does not accept Sphinx 9
   - myst-parser>=5,<6
   - breathe>=4.36,<5
   - furo>=2024.8
@@ -35,7 +34,7 @@ dependencies:
   - libgrpc>=1.83,<2  # [linux]
   - libboost-headers>=1.91,<2  # [linux]
   - libxcrypt  # [linux]
-  - openssl>=3.6,<4
+  - openssl>=3.6,<4  # libgrpc 1.83 does not accept OpenSSL 4
   - prometheus-cpp  # [linux]
   - yaml-cpp  # [linux]
   - etcd>=3.4,<4  # [linux64]

@@ -77,12 +77,12 @@ jobs:
           fetch-depth: 0 # the linter reads the history to find the new files
           persist-credentials: false
       - name: Install micromamba, for the toolchain, zig and actionlint
-        uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3.2.1
         with:
           init-shell: none
       - run: code/tools/learn/install_toolchain.sh
       - id: cache
-        uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         with:
           path: /cache
           key: cache-${{ needs.select.outputs.week }}
@@ -95,12 +95,12 @@ jobs:
       - if: >-
           steps.cache.outputs.cache-hit != 'true' &&
           github.ref_name == github.event.repository.default_branch
-        uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         with:
           path: /cache
           key: ${{ steps.cache.outputs.cache-primary-key }}
       - if: failure()
-        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: logs-${{ matrix.share }}
           path: build/logs

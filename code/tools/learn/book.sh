@@ -9,6 +9,7 @@ set_up_editor() {
   local directory=build/tools/editor
   uses_environment && ! grep -qs lunr $directory/node_modules/.package-lock.json || return 0
   lock_checkout
+  # CodeMirror stays at 5, which is what Debian has. Version 6 has another API.
   try_phase "installing the book's libraries" npm-editor npm install --prefix $directory \
     --no-save --ignore-scripts --no-audit --no-fund \
     codemirror@5.65.21 acorn@8.19.2 acorn-walk@8.3.5 lunr@2.3.9 || true
