@@ -10,10 +10,9 @@ CODE = ROOT / "code"
 # Saved solutions include headers without their wing, as in "core/random.h".
 INCLUDE_PATH = (CODE, CODE / "raft", CODE / "raftd", CODE / "sim", ROOT / "exercises/tutor")
 # For clangd and its like, which look for this file above the one that is open.
-FLAGS = ("-xc++-header", "-std=c++2b", "-Wall", "-Wextra", "-D_GLIBCXX_ASSERTIONS", "-I../code",
+FLAGS = ("-xc++-header", "-std=c++23", "-Wall", "-Wextra", "-D_GLIBCXX_ASSERTIONS", "-I../code",
          "-I../code/raft", "-I../code/raftd", "-I../code/sim", "-I../exercises/tutor",
-         "-I../exercises/own-raft/battery", "-I../examples/box-office", "-include",
-         "../exercises/tutor/clangd.h")
+         "-I../exercises/own-raft/battery", "-I../examples/box-office")
 
 
 def give_compile_flags():

@@ -161,7 +161,7 @@ create_environment() { # create_environment [REASON]
 # Needs no compiler or Python, which would take seconds for each list.
 environment_provides() { # environment_provides PACKAGE PROBE: as in packages.sh
   case $1 in
-    clang-19 | lld-19 | wasi-libc | *-wasm32) has zig ;; # the playground's compiler here
+    clang-22 | lld-22 | wasi-libc | *-wasm32) has zig ;; # the playground's compiler here
     libjs-codemirror | node-acorn | libjs-lunr) has npm ;;
     *)
       case $2 in

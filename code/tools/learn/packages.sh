@@ -20,8 +20,8 @@ TEST_PACKAGES=('libgtest-dev:<gtest/gtest.h>' 'libgmock-dev:<gmock/gmock.h>'
 SANITIZER_PACKAGES=(clang-19:clang++-19 lld-19:ld.lld-19 libclang-rt-19-dev:)
 COVERAGE_PACKAGES=("${SANITIZER_PACKAGES[@]}" llvm-19:llvm-cov-19)
 # The playground is compiled to WebAssembly.
-PLAYGROUND_PACKAGES=(clang-19:clang++-19 lld-19:wasm-ld-19 wasi-libc: libc++-19-dev-wasm32:
-  libc++abi-19-dev-wasm32: libclang-rt-19-dev-wasm32: esbuild:esbuild)
+PLAYGROUND_PACKAGES=(clang-22:clang++-22 lld-22:wasm-ld-22 wasi-libc: libc++-22-dev-wasm32:
+  libc++abi-22-dev-wasm32: libclang-rt-22-dev-wasm32: esbuild:esbuild)
 EDITOR_PACKAGES=(libjs-codemirror: node-acorn:)
 SEARCH_PACKAGES=(libjs-lunr:)
 PACKAGING_PACKAGES=(dpkg-dev:dpkg-shlibdeps file:file patchelf:patchelf python3:python3
@@ -40,8 +40,8 @@ RAFTD_PACKAGES=("${GRPC_PACKAGES[@]}"
 RAFTD_TEST_PACKAGES=('python3-etcd3:import etcd3?' 'python3-grpcio:import grpc?'
   'python3-etcd3gw:import etcd3gw?' 'curl:curl?' 'openssl:openssl?' 'systemd:systemd-analyze?'
   'python3-jwt:import jwt?' 'python3-cryptography:import cryptography?' 'jq:jq?')
-CLANGD_TEST_PACKAGES=('clangd-19:clangd-19?')
-TUTOR_TEST_PACKAGES=('tmux:tmux?' 'clangd:clangd?')
+CLANGD_TEST_PACKAGES=('clangd-22:clangd-22?')
+TUTOR_TEST_PACKAGES=('tmux:tmux?' "${CLANGD_TEST_PACKAGES[@]}")
 LOAD_GENERATOR_PACKAGES=('libnghttp2-dev:<nghttp2/nghttp2.h>')
 LIBRARY_BENCH_PACKAGES=('libboost-dev:<boost/asio.hpp>' 'libssl-dev:<openssl/evp.h>'
   'libraft-dev:<raft/uv.h>' 'libuv1-dev:<uv.h>')

@@ -83,7 +83,7 @@ else()
     # The theme.
     sphinx-common furo python3-sphinx-copybutton libjs-jquery libjs-underscore node-normalize.css
     # The WebAssembly modules.
-    wasi-libc libc++-19-dev-wasm32 libfmt-dev nlohmann-json3-dev
+    wasi-libc libc++-22-dev-wasm32 libfmt-dev nlohmann-json3-dev
     # The search.
     libjs-lunr
     # The editor on the own-Raft page.

@@ -17,7 +17,7 @@ HEADER_LIBRARIES = {"fmt": "libfmt-dev", "nlohmann_json": "nlohmann-json3-dev",
 BOOK_PARTS = {"sphinx": "sphinx-common", "furo": "furo",
               "sphinx-copybutton": "python3-sphinx-copybutton", "jquery": "libjs-jquery",
               "underscore": "libjs-underscore", "normalize.css": "node-normalize.css",
-              "wasi-libc": "wasi-libc", "libcxx-wasm": "libc++-19-dev-wasm32", "lunr": "libjs-lunr",
+              "wasi-libc": "wasi-libc", "libcxx-wasm": "libc++-22-dev-wasm32", "lunr": "libjs-lunr",
               "codemirror": "libjs-codemirror", "acorn": "node-acorn", "acorn-walk": "node-acorn"}
 
 

@@ -7,12 +7,12 @@ if(NOT RAFT_PLAYGROUND)
   return()
 endif()
 set(PLAYGROUND ${CMAKE_BINARY_DIR}/playground CACHE INTERNAL "Where the playground is made")
-find_program(WASM_CLANG clang++-19)
-find_program(WASM_LINKER wasm-ld-19)
+find_program(WASM_CLANG clang++-22)
+find_program(WASM_LINKER wasm-ld-22)
 find_program(ESBUILD esbuild)
 find_path(WASM_LIBC wasi/api.h PATHS /usr/include/wasm32-wasi NO_DEFAULT_PATH)
-find_path(WASM_LIBCXX vector PATHS /usr/lib/llvm-19/include/wasm32-wasi/c++/v1 NO_DEFAULT_PATH)
-find_library(WASM_RUNTIME libclang_rt.builtins-wasm32.a PATHS /usr/lib/llvm-19/lib/clang/19/lib/wasi
+find_path(WASM_LIBCXX vector PATHS /usr/lib/llvm-22/include/wasm32-wasi/c++/v1 NO_DEFAULT_PATH)
+find_library(WASM_RUNTIME libclang_rt.builtins-wasm32.a PATHS /usr/lib/llvm-22/lib/clang/22/lib/wasi
   NO_DEFAULT_PATH)
 # Only the zig of ./learn's own environment is known to work.
 find_program(WASM_ZIG zig NO_SYSTEM_ENVIRONMENT_PATH NO_CMAKE_SYSTEM_PATH)

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 // The headroom is for other compilers, themes and hosts. The module needs less: it does not depend
-// on the theme, clang 19 always compiles it, and it is compressed before the host sees it.
+// on the theme, clang 22 always compiles it, and it is compressed before the host sees it.
 export const limits = {
   chapter: { bytes: 600_000, headroom: 0.1 },
   module: { bytes: 540_000, headroom: 0.02 },

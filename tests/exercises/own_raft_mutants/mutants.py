@@ -10,7 +10,7 @@ import subprocess
 from dataclasses import dataclass
 
 CLANG = "clang++-19"
-FLAGS = ["-std=c++2b", "-w", "-Wno-c++11-narrowing"]
+FLAGS = ["-std=c++23", "-w", "-Wno-c++11-narrowing"]
 
 RELATIONS = {"<": ("<=", ">="), "<=": ("<", ">"), ">": (">=", "<="), ">=": (">", "<"),
              "==": ("!=",), "!=": ("==",)}

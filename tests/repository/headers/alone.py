@@ -78,7 +78,7 @@ def chains(brings):
 
 def compiled(compiler, arguments, text=""):
     """What the compiler says; "" if nothing is wrong."""
-    done = subprocess.run([*compiler.split(), "-std=c++2b", *arguments], input=text,
+    done = subprocess.run([*compiler.split(), "-std=c++23", *arguments], input=text,
                           capture_output=True, text=True, encoding="utf-8", check=False)
     return "" if done.returncode == 0 else done.stderr
 

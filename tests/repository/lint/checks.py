@@ -90,7 +90,7 @@ class Check:
 
 
 CHECKS = (
-    Check("clang-format", "c++", linter("clang-format-19", "--dry-run", "--Werror",
+    Check("clang-format", "c++", linter("clang-format-22", "--dry-run", "--Werror",
                                         f"--style=file:{HERE.parents[2] / '.clang-format'}")),
     Check("clang-tidy", "c++", clang_tidy.jobs),
     Check("flake8", "python", linter(sys.executable, "-m", "flake8", "--isolated", "--jobs=1",

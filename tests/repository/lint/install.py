@@ -16,7 +16,7 @@ HERE = Path(__file__).resolve().parent
 NODE_MODULES = HERE / "node_modules"
 
 # Debian packages, each with the command, Python module or header that it provides.
-COMMANDS = {"git": "git", "clang-format-19": "clang-format-19", "clang-tidy-22": "clang-tidy-22",
+COMMANDS = {"git": "git", "clang-format-22": "clang-format-22", "clang-tidy-22": "clang-tidy-22",
             "clang-22": "clang-22", "shellcheck": "shellcheck"}
 MODULES = {"python3-flake8": "flake8", "python3-mypy": "mypy"}
 # clang-tidy also parses programs that the default tests don't build, so it needs their headers.

@@ -37,9 +37,9 @@ def errors_in(clangd, name):
 
 
 def main(folders):
-    clangd = os.environ.get("CLANGD") or shutil.which("clangd-19")
+    clangd = os.environ.get("CLANGD") or shutil.which("clangd-22")
     if not clangd:
-        print("skipped: clangd-19 is not installed; CLANGD names another version")
+        print("skipped: clangd-22 is not installed; CLANGD names another version")
         return 77
     failed = 0
     for name in two_files_per_folder(folders) if folders else SAMPLE:

@@ -27,7 +27,7 @@ class InstalledHeaders(unittest.TestCase):
     def check_compiles(self, paths, *folders):
         self.assertTrue(paths)
         done = subprocess.run(
-            [os.environ["CXX"], "-std=c++2b", "-fsyntax-only", *(f"-I{path}" for path in folders),
+            [os.environ["CXX"], "-std=c++23", "-fsyntax-only", *(f"-I{path}" for path in folders),
              "-x", "c++", "-"],
             input="".join(f'#include "{path}"\n' for path in paths), encoding="utf-8",
             capture_output=True, check=False)
