@@ -88,12 +88,14 @@ def happens(server, event, results):
 
 
 def command_of(entry):
-    """A configuration is written as its voters; a joint one as the old voters, then the new."""
+    """A configuration is written as in a scenario: {NEW | OLD + LEARNERS}."""
     if "voters" not in entry:
         return entry.get("command", "-")
-    sets = filter(None, [entry.get("outgoing"), entry["voters"]])
-    learners = "".join(f"+{learner}" for learner in entry.get("learners", []))
-    return "&".join("{" + " ".join(servers) + "}" for servers in sets) + learners
+    words = list(entry["voters"])
+    for sign, field in (("|", "outgoing"), ("+", "learners")):
+        if entry.get(field):
+            words += [sign, *entry[field]]
+    return "{" + " ".join(words) + "}"
 
 
 def load_snapshot(server, index, results):
