@@ -2,13 +2,13 @@
 /// @file
 /// Runs a scenario on servers that have election priorities, and explains a failure.
 
-#include <map>
 #include <memory>
 #include <string>
 
+#include "sim/library_host/election_priorities.h"
 #include "sim/simulation/host.h"
 
-using Priorities = std::map<raft::ServerId, unsigned>;
+using raft::Priorities;
 using MakePriorityHost = std::unique_ptr<raft::Host> (*)(const raft::Setup&, const Priorities&);
 
 struct PriorityTrial {

@@ -70,6 +70,7 @@ if(OPENSSL_FOUND) # only chapter 12's version needs it
 endif()
 plain_test(kill_long kill_test.py --seed 3 --rounds 12 AREAS long)
 plain_test(copy copy_test.py AREAS default)
+plain_test(library_folder mine_library_test.py BeforeCompiling AREAS default)
 if(RAFT_PROVES_EXERCISES_IN_CPP) # this is the build that ./learn uses
   plain_test(mine mine_test.py OneChangedLine AREAS long)
   plain_test(mine_chapters mine_test.py TheBooksFiles AREAS long)
@@ -77,8 +78,10 @@ if(RAFT_PROVES_EXERCISES_IN_CPP) # this is the build that ./learn uses
   plain_test(mine_guide mine_test.py Guide LaterGuarantees AREAS long)
   plain_test(mine_difference mine_difference_test.py Difference OwnWords AREAS long)
   plain_test(mine_compare mine_compare_test.py AREAS long)
+  plain_test(mine_library mine_library_test.py Starter Solution Mistakes AREAS long)
   set_tests_properties(plain.mine plain.mine_chapters plain.mine_mistakes plain.mine_guide
-    plain.mine_difference plain.mine_compare PROPERTIES RESOURCE_LOCK raft-mine TIMEOUT 1800)
+    plain.mine_difference plain.mine_compare plain.mine_library
+    PROPERTIES RESOURCE_LOCK raft-mine TIMEOUT 1800)
 endif()
 if(RAFT_TESTS_MAY_CALL_LEARN)
   plain_test(mine_run mine_test.py Run AREAS default)

@@ -62,7 +62,10 @@ Counters counters_of(const auto& node) {
 
 [[gnu::cold]] NamedValues variables_of(const auto& node) {
   Values variables = shared_variables(view_of(node));
-#define RAFT_ADD_VARIABLE(name) variables.add(#name, node.name)
+  // A reader's saved copy may be older than a field, but the library must have each.
+#define RAFT_ADD_VARIABLE(name)             \
+  static_assert(requires { &Raft::name; }); \
+  if constexpr (requires { node.name; }) variables.add(#name, node.name)
   RAFT_ADD_VARIABLE(last_applied);
   RAFT_ADD_VARIABLE(written_index);
   RAFT_ADD_VARIABLE(votes);

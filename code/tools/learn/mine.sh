@@ -8,12 +8,14 @@ MINE_RUN=''         # a temporary directory with this run's program and stack tr
 MINE_CHAPTER=''
 OTHER_ARGUMENTS=()
 
+has_mine_code() { [[ -f $1/raft.h || -f $1/$LIBRARY_COPY ]]; } # has_mine_code FOLDER
+
 take_mine_option() { # take_mine_option COMMAND ARGUMENT...: leaves the rest in OTHER_ARGUMENTS
   local argument previous='' option=''
   for argument; do
     if [[ $argument == --mine || $argument == --mine=* ]]; then
       option=$argument
-    elif [[ $previous == --mine ]] && (cd "$CALLER_DIR" && [[ -f $argument/raft.h ]]); then
+    elif [[ $previous == --mine ]] && (cd "$CALLER_DIR" && has_mine_code "$argument"); then
       usage_error "To name your folder, write --mine=$(printf %q "$argument"), without a space."
     else
       OTHER_ARGUMENTS+=("$argument")
@@ -25,6 +27,11 @@ take_mine_option() { # take_mine_option COMMAND ARGUMENT...: leaves the rest in 
     usage_error "./learn $1 has no --mine." \
       "Use it with run, demo, explore, campaign, shell or compare."
   find_mine_folder "$option"
+  if [[ ! -f $MINE_FOLDER/raft.h ]]; then
+    MINE_CHAPTER=$LIBRARY_CHAPTER
+    require_library_command "$1"
+    return
+  fi
   MINE_CHAPTER=$(cd "$CALLER_DIR" &&
     RAFT_PROGRAM_NAME=$TYPED_NAME "$BASH" "$CHECKOUT/code/tools/cli/chapter_of.sh" "$MINE_FOLDER_NAME") ||
     exit
@@ -37,16 +44,17 @@ find_mine_folder() { # find_mine_folder OPTION
     [[ -n $name ]] || usage_error "--mine= names no folder. Write --mine or --mine=FOLDER."
     [[ $name != \~/* ]] || name=$HOME/${name#\~/} # shells don't expand it after the =
     printf -v MINE_OPTION -- --mine=%q "$name"
-  elif [[ -f $CALLER_DIR/raft.h ]]; then
+  elif has_mine_code "$CALLER_DIR"; then
     name=$CALLER_DIR
   else
     name=$(user_path my/database)
   fi
   MINE_FOLDER_NAME=${name%/}
   MINE_FOLDER=$(cd "$CALLER_DIR" && CDPATH='' cd -- "$name" 2>/dev/null && pwd) || true
-  [[ -n $MINE_FOLDER && -f $MINE_FOLDER/raft.h ]] ||
-    usage_error "--mine found no program: there is no $MINE_FOLDER_NAME/raft.h." \
-      "Name your folder with --mine=FOLDER, or start from a copy with ./learn copy 4."
+  [[ -z $MINE_FOLDER ]] || ! has_mine_code "$MINE_FOLDER" || return 0
+  usage_error "--mine found no program: there is no $MINE_FOLDER_NAME/raft.h or $LIBRARY_COPY." \
+    "Name your folder with --mine=FOLDER, or start from a copy with ./learn copy 4." \
+    "For a copy of the library's node, run ./learn exercise start $LIBRARY_EXERCISE."
 }
 
 compile_new_mine_sources() { # compile_new_mine_sources PROGRAM
@@ -85,7 +93,7 @@ compile_mine() { # compile_mine PROGRAM
 build_mine() { # build_mine PROGRAM: builds PROGRAM-mine
   require_writable_build
   lock_checkout
-  build_program "$1"
+  build_program "${1%-library}" # raft-library-mine is made of raft's objects
   compile_mine "$1"
   # Another ./learn may link other code while this one runs.
   MINE_RUN=$(mktemp -d "$CHECKOUT/build/mine/run.XXXXXX")
@@ -107,6 +115,8 @@ describe_mine_run() { # describe_mine_run ARGUMENT...: sets what code/tools/cli/
   RAFT_MINE_COMMAND="$TYPED_NAME $(printf '%q ' "$@")$MINE_OPTION"
   if hides_exercise_bug; then
     RAFT_MINE_NO_COMPARISON="it would give away the exercise's bug"
+  elif is_mine_library; then
+    RAFT_MINE_NO_COMPARISON="only the plain Raft's steps can be compared"
   elif ((MINE_CHAPTER > 12)); then
     RAFT_MINE_NO_COMPARISON="the simulator has the book's Raft only up to chapter 12"
   fi
@@ -125,6 +135,7 @@ run_mine() { # run_mine ARGUMENT...: builds a program, runs it in the caller's d
   prepare_mine_run "$@"
   report_replaced_settings
   report_unrecorded_files
+  ! is_mine_library || try_mine raft-library "$@"
   [[ $(program_for "$@") == raft ]] || try_mine raft-run "$@"
   try_mine raft "$@"
 }
@@ -143,7 +154,7 @@ try_mine() { # try_mine PROGRAM ARGUMENT...: returns only if the command needs t
       EXERCISE_STACK_FILE=$MINE_RUN/stack "$MINE_RUN/raft-mine" "$@" 2>&4 || status=$?
   } 4>&2 2>/dev/null
   ((status <= 128)) || report_mine_crash "$(kill -l "$status")"
-  [[ $status == "$NEEDS_FULL_PROGRAM" && $program != raft ]] || exit "$status"
+  [[ $status == "$NEEDS_FULL_PROGRAM" && $program != raft && $program != raft-library ]] || exit "$status"
   rm -rf "$MINE_RUN"
   cd "$CHECKOUT" || exit
   trap_interrupts

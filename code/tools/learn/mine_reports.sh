@@ -4,6 +4,24 @@
 
 mine_verify_command() { printf '  ./learn verify %s %q' "$MINE_CHAPTER" "$MINE_FOLDER_NAME"; }
 
+suggest_mine_tests() {
+  if is_mine_library; then
+    say "The exercise's tests may narrow it down:" "  ./learn exercise run $LIBRARY_EXERCISE"
+  else
+    say "The chapter's tests may narrow it down:" "$(mine_verify_command)"
+  fi
+}
+
+describe_required_code() {
+  if is_mine_library; then
+    echo "It needs the struct raft::mine::Raft in $LIBRARY_COPY, with the library's fields, a"
+    echo "definition of each function, and the library's or the exercise's constructor."
+  else
+    echo "It needs all of chapter $MINE_CHAPTER, with the book's names and types. To check, run:"
+    mine_verify_command
+  fi
+}
+
 report_mine_compile_error() { # report_mine_compile_error LOG
   local error full_log
   error=$(grep -a -m 1 -E 'error: |undefined reference' "$1") || true
@@ -18,11 +36,10 @@ report_mine_compile_error() { # report_mine_compile_error LOG
     show_error "The simulator cannot carry your messages, because they differ from the book's."
     usage_error "In $MINE_FOLDER_NAME/raft.h, ${error##*: }." \
       "Use chapter $MINE_CHAPTER's messages, or run this program with its own driver."
-  elif grep -aq '^FAILED: .*\(version.cpp\|test.cpp\|bin/raft.*-mine\)' "$1" && [[ -n $error ]]; then
+  elif grep -aq '^FAILED: .*\(version.cpp\|node.cpp\|test.cpp\|bin/raft.*-mine\)' "$1" && [[ -n $error ]]; then
     show_error "The simulator cannot use your code in $MINE_FOLDER_NAME:"
     usage_error "" "$(indented_list "$(cut -c 1-400 <<<"${error#*error: }")")" "" \
-      "It needs all of chapter $MINE_CHAPTER, with the book's names and types. To check, run:" \
-      "$(mine_verify_command)" "$full_log"
+      "$(describe_required_code)" "$full_log"
   fi
   show_log_excerpt "$1"
   exit 4
@@ -105,7 +122,7 @@ report_mine_crash() {
   [[ -z $places ]] || printf '\n%s\n\n' "$places" >&2
   say "$remedy" "" 3>&2
   [[ ! -s $MINE_RUN/crash ]] || printf '%s\n\n' "$(<"$MINE_RUN/crash")" >&2
-  say "The chapter's tests may narrow it down:" "$(mine_verify_command)" 3>&2
+  suggest_mine_tests 3>&2
   exit 1
 }
 

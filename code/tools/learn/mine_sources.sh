@@ -49,6 +49,8 @@ copy_mine_header() { # copy_mine_header FOLDER NAME DIRECTORY MARKS HEADERS
     awk "${scripts[@]}" <"$file" >"$3/$2"
 }
 
+marked_rules() { sort -u "$1/rules.txt" | sed 's/.*/    "&",/'; } # marked_rules DIRECTORY: as C++
+
 write_mine_sources() { # write_mine_sources DIRECTORY MARKS: fails if the code cannot be marked
   local file paths headers=(raft.h) version='bare_version<plain::Server>'
   rm -rf "$1" && mkdir -p "$1"
@@ -60,6 +62,9 @@ write_mine_sources() { # write_mine_sources DIRECTORY MARKS: fails if the code c
   done
   if [[ -n $COMPARED_TEST ]]; then
     write_test_source "$1"
+    return
+  elif is_mine_library; then
+    write_library_source "$1"
     return
   fi
   if ((MINE_CHAPTER > 10)); then # the simulator has no clients for the later stores
@@ -77,7 +82,7 @@ write_mine_sources() { # write_mine_sources DIRECTORY MARKS: fails if the code c
     echo "raft::mine::Version raft::mine::readers_version() {"
     echo "  static_assert(check_messages<plain::Server, $MINE_CHAPTER>());"
     echo "  return $version($MINE_CHAPTER, {"
-    sort -u "$1/rules.txt" | sed 's/.*/    "&",/'
+    marked_rules "$1"
     echo "  });"
     echo "}"
   } >"$1/version.cpp"

@@ -1,4 +1,3 @@
-#include <concepts>
 #include <initializer_list>
 #include <memory>
 #include <string>
@@ -10,17 +9,10 @@
 
 namespace {
 
-template <class Node>
-constexpr bool takes_priorities = std::constructible_from<Node, raft::Setup, const Priorities&>;
+using Node = raft::mine::Raft;
 
-// The starter has no such constructor, and the tests must still compile.
-template <class Node>
 std::unique_ptr<raft::Host> make_host(const raft::Setup& setup, const Priorities& priorities) {
-  if constexpr (takes_priorities<Node>) {
-    return std::make_unique<raft::CopyHost<Node>>(Node(setup, priorities));
-  } else {
-    return std::make_unique<raft::CopyHost<Node>>(Node(setup));
-  }
+  return std::make_unique<raft::CopyHost<Node>>(raft::construct_node<Node>(setup, priorities));
 }
 
 // The priorities of S1, S2 and so on.
@@ -35,13 +27,13 @@ Priorities in_order(std::initializer_list<unsigned> values) {
 }
 
 void check(const PriorityTrial& trial) {
-  if (!testing::Test::HasFailure()) expect_no(failure_in(trial, make_host<raft::mine::Raft>));
+  if (!testing::Test::HasFailure()) expect_no(failure_in(trial, make_host));
 }
 
 // Unless a scenario sets the timing, T is 300 ms. So 9 s is the deadline of 30 T.
 
 TEST(TheConstructor, takes_the_priorities) {
-  ASSERT_TRUE(takes_priorities<raft::mine::Raft>)
+  ASSERT_TRUE(raft::takes_priorities<Node>)
       << "The tests need the public constructor\n"
          "Raft(const Setup& setup, const std::map<ServerId, unsigned>& priorities).";
 }

@@ -1,6 +1,7 @@
 # raft-mine and raft-run-mine are raft and raft-run with a reader's code linked in, and
-# raft-compare-mine has it with one test of ./learn verify. code/tools/learn/mine.sh writes the
-# sources in build/mine/sources, and builds one of the three.
+# raft-compare-mine has it with one test of ./learn verify. raft-library-mine is raft with a reader's
+# copy of the library's Raft. code/tools/learn/mine.sh writes the sources in build/mine/sources, and
+# builds one of the four.
 set(READERS_SOURCES ${CMAKE_BINARY_DIR}/mine/sources)
 
 function(readers_library name source) # readers_library(NAME SOURCE PRECOMPILED_HEADER...)
@@ -25,6 +26,8 @@ readers_library(raft-readers-code version.cpp mine/version.h <random>)
 readers_library(raft-readers-test test.cpp mine/compare/test_run.h mine/compare/tested.h
   mine/compare/watched_call.h <iostream> <random>)
 target_compile_options(raft-readers-test PRIVATE "SHELL:-iquote \"${READERS_SOURCES}\"")
+readers_library(raft-readers-node node.cpp mine/library_node.h)
+target_compile_options(raft-readers-node PRIVATE -O1) # the fuzzer spends most of its time here
 
 # Compares one step with the book's program, and finds the responsible lines.
 cli_piece(mine-comparison mine/changed_lines.cpp mine/counterpart.cpp
@@ -36,9 +39,10 @@ cli_piece(mine-comparison mine/changed_lines.cpp mine/counterpart.cpp
 cli_piece(mine-startup mine/book_state.cpp mine/compared_run.cpp mine/crash_report.cpp
   mine/first_difference.cpp mine/startup.cpp mine/watchdog.cpp
   ${PROJECT_SOURCE_DIR}/exercises/tutor/crash_handler.cpp)
+cli_piece(mine-library mine/library_version.cpp)
 cli_piece(compare-main mine/compare/book_program.cpp mine/compare/main.cpp
   mine/compare/test_report.cpp mine/compare/tested.cpp mine/compare/watched_call.cpp ${NO_LIBRARY})
-foreach(piece raft-mine-comparison raft-mine-startup raft-compare-main)
+foreach(piece raft-mine-comparison raft-mine-startup raft-mine-library raft-compare-main)
   include_switchable_plain_raft(${piece})
 endforeach()
 
@@ -50,6 +54,8 @@ function(mine_program name original) # mine_program(NAME ORIGINAL_TARGET LIBRARY
 endfunction()
 # The linker keeps the first copy of an inline function, so the unoptimized code comes late.
 mine_program(raft-mine raft-program raft-tools raft-simulation raft-readers-code raft-simulation)
+mine_program(raft-library-mine raft-program raft-mine-library raft-tools raft-simulation
+  raft-readers-node raft-simulation)
 mine_program(raft-run-mine raft-run raft-readers-code raft-core)
 
 set(COMPARE_PIECES ${SIMULATOR} raft-simulated-disk raft-console raft-player raft-mine-comparison)

@@ -48,7 +48,7 @@ std::expected<void, std::string> use_readers_code(NodeType& type) {
     ensure_signal_stack();
     return compared(version().make_host(setup, disabled), setup);
   };
-  if (type.make_whole == nullptr) return {};
+  if (type.make_whole == nullptr || type.is_library) return {};  // the library's calls `make`
   type.make_whole = [disabled](const MakeHost& /*make*/, const DiskHabit* /*habit*/) {
     ensure_signal_stack();
     return plain_host::make_database_driver(make_readers_database, disabled);
@@ -84,7 +84,8 @@ std::optional<FirstDifference> compare_with_book(const FailedRun& run) {
                       .set_factories = use_readers_code,
                       .compare = why_not_compared.empty() ? compare_with_book : nullptr,
                       .why_not_compared = why_not_compared,
-                      .command = environment("RAFT_MINE_COMMAND", "")});
+                      .command = environment("RAFT_MINE_COMMAND", ""),
+                      .note = std::string(version().note)});
 }
 
 }  // namespace

@@ -25,6 +25,7 @@ struct Version {
   std::unique_ptr<Host> (*make_host)(const Setup& setup, RuleSet disabled) = nullptr;
   plain_host::MakeDatabase make_database = nullptr;  ///< from chapter 6 on
   StateAccess access = {};
+  std::string_view note = {};  ///< lines to print before the first run
 };
 
 /// Defined by the generated source file.
