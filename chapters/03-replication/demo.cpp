@@ -51,19 +51,19 @@ void replicate_a_booking(Scene& scene, Stage& stage) {
 }
 
 void repair_a_log(Scene& scene, Stage& stage) {
-  stage.caption("A partition isolates S1. Bob books 7B there, and Kim books it at the new leader.");
+  stage.caption("A partition isolates S1. Bob books 7B there, and Cleo at the new leader.");
   stage.partition({ServerSet{S1}, ServerSet{S2, S3}});
   stage.propose(S1, "book 7B Bob");
   elect(stage, S2);
   settle(stage);
-  stage.propose(S2, "book 7B Kim");
+  stage.propose(S2, "book 7B Cleo");
   settle(stage);
   const LogIndex index = index_of(stage, S1, "book 7B Bob");
-  require(stage, stage.view(S1).commit_index < index && stage.store(S2).get("7B") == "Kim",
-          "Kim's booking is committed, and Bob's is only appended");
+  require(stage, stage.view(S1).commit_index < index && stage.store(S2).get("7B") == "Cleo",
+          "Cleo's booking is committed, and Bob's is only appended");
   scene.say(
       "A partition isolates S1, which appends Bob's booking of 7B but can't commit it. S2 wins "
-      "term 2 and commits Kim's.");
+      "term 2 and commits Cleo's.");
   scene.show_logs(stage, "During the partition", {S1, index, "conflicts with S2's"});
   scene.ask("The partition heals. Which entry survives?");
 
@@ -73,7 +73,7 @@ void repair_a_log(Scene& scene, Stage& stage) {
   settle(stage);
   require(stage, *stage.view(S1).log == *stage.view(S2).log, "S1's log matches the leader's");
   scene.show_logs(stage, "After the next heartbeat", {S1, index, "replaced"});
-  scene.verdict(Finding::safe, stage, stage.store(S1).get("7B") == "Kim",
+  scene.verdict(Finding::safe, stage, stage.store(S1).get("7B") == "Cleo",
                 "Bob's booking was never applied, so 7B is sold once");
 }
 
@@ -113,7 +113,9 @@ void lose_a_booking(Scene& scene) {
       "ok. Then S1 crashes, S3 times out first, and Bob asks S3 for the same seat.");
   scene.ask("Ada's booking is committed. Can she still lose it?");
   show_who_has_the_seat(scene, now, "With the program so far");
-  show_who_has_the_seat(scene, next, "With chapter 4's voters, which compare logs");
+  show_who_has_the_seat(scene, next,
+                        "Chapter 4's voters compare logs, and its leaders start with an empty "
+                        "entry, a no-op");
 }
 
 }  // namespace chapter_3

@@ -48,7 +48,7 @@ Stage run_stale_candidate(const StageSetup& setup) {
 void election_restriction(Scene& scene) {
   scene.say(
       "Ada's booking, [1:7A Ada], is committed on S1 and S2. Then S1 crashes. S3, which missed the "
-      "booking, asks for votes.");
+      "booking, asks for votes. Each leader starts its term with an empty entry, a no-op.");
   scene.ask("Does S2 vote for S3?");
   const Stage without = run_stale_candidate(cluster(3, "election-restriction"));
   scene.show_logs(without, "Without the election restriction",
@@ -138,7 +138,7 @@ void figure_8(Scene& scene) {
   scene.say(
       "(a) Ada's booking reaches only S2. (b) S1 crashes, and S5 wins term 2 without it. (c) S5 "
       "crashes. S1 wins term 3, and copies the booking to S3. (d) S1 crashes, and S5 wins term 4. "
-      "Each entry below shows its term.");
+      "Each entry shows its term, and all but Ada's are the leaders' no-ops.");
   scene.ask("In (c), three of five servers store the booking. Is it safe to commit?");
   const std::vector<Stage> without =
       run_figure_8(cluster(5, "commit-current-term", Invariant::state_machine_safety));

@@ -36,8 +36,9 @@ Stage grow_to_five(const char* disabled_rule) {
 
 void disjoint_majorities(Scene& scene) {
   scene.say(
-      "A configuration such as {1 2 3} lists the voters. S1 adds S4 and S5, and Ada books a seat, "
-      "but S2 and S3 receive neither entry. Then S2 times out.");
+      "A configuration such as {S1 S2 S3} lists the voters. After its no-op, the empty entry that "
+      "starts a term, S1 appends a configuration that adds S4 and S5, and then Ada's booking. S2 "
+      "and S3 receive neither. Then S2 times out.");
   scene.ask("S1, S4 and S5 are a majority. So are S2 and S3. Which one counts?");
   const Stage without = grow_to_five("joint-consensus");
   scene.show_logs(without, "With a direct switch",
@@ -93,7 +94,7 @@ Stage run_competing_changes(const char* disabled_rule) {
 
 void bug_of_2015(Scene& scene) {
   scene.say(
-      "S1 starts to add S5 to {1 2 3 4}, reaches only S5, and crashes. The next leader, S2, "
+      "S1 starts to add S5 to {S1 S2 S3 S4}, reaches only S5, and crashes. The next leader, S2, "
       "removes S1 and commits that with S3. Then S1 restarts, and asks S4 and S5 for their votes.");
   scene.ask("Each change adds or removes only one server. Can S1 still win?");
   const Stage without = run_competing_changes("commit-before-change");

@@ -1,5 +1,6 @@
 // Chapter 6's demo: five servers and their clients go through a partition, a crash, a slow disk and
-// a membership change. It is the first demo that ./learn shows, so it assumes no knowledge of Raft.
+// a membership change. In between, three mistakes mislead a client although Raft works. This is the
+// first demo that ./learn shows, so it assumes no knowledge of Raft.
 
 #include <fmt/format.h>
 
@@ -8,6 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "analysis/linearizability/linearizability.h"
@@ -43,7 +45,7 @@ void isolate_the_leader(Scene& scene, Stage& stage) {
   const LogIndex bobs_index = run.propose(old_leader, "book 7B Bob");
   run.event(fmt::format("{} appends \"book 7B Bob\", but can't reach a majority.", name));
   const ServerId leader = run.await_leader(others);
-  run.commit(leader, "book 7A Kim");
+  run.commit(leader, "book 7A Cleo");
   run.run_for(300ms);
   require(stage, stores(stage, old_leader, "book 7B Bob"), name + " keeps Bob's entry for now");
   const Stage partitioned = stage;
@@ -67,6 +69,129 @@ void isolate_the_leader(Scene& scene, Stage& stage) {
   const KeyValueStore& store = stage.store(old_leader);
   scene.verdict(Finding::safe, stage, store.get("7A") == "Ada" && !store.values().contains("7B"),
                 "Ada's committed booking survives, and Bob's is never applied");
+}
+
+// ---- Three ways to mislead a client
+
+constexpr const char* adas_booking = "book 7A Ada";
+
+Stage three_servers(std::string_view disabled_rule = "") {
+  return led_by_s1({.node = *find_node_type("plain-cluster", disabled_rule)});
+}
+
+bool has_verdict(const History& history, Verdict verdict) {
+  return check_linearizability(history).verdict == verdict;
+}
+
+// In each of these runs, Ada is the first client, and the last response is the wrong one.
+void show_wrong_history(Scene& scene, const Stage& stage, History history, std::string_view title,
+                        std::string_view note, std::string_view reason) {
+  const auto has_result = [](const Operation& one) { return one.outcome == OperationOutcome::ok; };
+  require(stage, std::ranges::all_of(history, has_result), "every request gets a result");
+  require(stage, !stage.violation() && has_verdict(history, Verdict::not_linearizable),
+          "the history is not linearizable, although Raft's invariants hold");
+  std::ranges::sort(history, {}, &Operation::returned);
+  Table table{"client", "request", "time (ms)", "response"};
+  for (const Operation& operation : history) {
+    table.add({operation.client == 1 ? "Ada" : "Bob", operation.command,
+               fmt::format("{} to {}", operation.called / 1ms, *operation.returned / 1ms),
+               operation.result});
+  }
+  table.mark_row(note);
+  scene.show(table, title);
+  scene.verdict(Finding::broken, stage, true, fmt::format("not linearizable, because {}", reason));
+}
+
+Stage run_replaced_entry(std::string_view disabled_rule) {
+  Stage stage = three_servers(disabled_rule);
+  stage.caption("S1 is cut off. It appends another command, and then Ada's booking at index 3.");
+  stage.partition({ServerSet{S1}, ServerSet{S2, S3}});
+  stage.propose(S1, "x=1");
+  stage.request_from("Ada", S1, adas_booking);
+  stage.caption("S2 is elected, and commits Bob's booking at index 3.");
+  elect(stage, S2);
+  settle(stage);
+  stage.request_from("Bob", S2, "book 7A Bob");
+  settle(stage);
+  stage.caption("The partition heals, and S1 applies index 3.");
+  stage.heal();
+  stage.heartbeat(S2);
+  settle(stage);
+  require(stage, stage.store(S1).get("7A") == "Bob", "S1 applies Bob's booking");
+  return stage;
+}
+
+void wrong_result(Scene& scene) {
+  const Stage careless = run_replaced_entry("check-entry-term");
+  show_wrong_history(scene, careless, careless.history(),
+                     "1. Bob's entry replaces Ada's, and her server responds by index alone",
+                     "Bob's result", "a seat can be booked only once");
+  const Stage careful = run_replaced_entry("");
+  scene.verdict(Finding::safe, careful, has_verdict(careful.history(), Verdict::linearizable),
+                "a server that also compares the term doesn't give Ada an ok");
+}
+
+void retried_write(Scene& scene) {
+  Stage stage = three_servers();
+  stage.caption("Ada's booking reaches S2. S1 crashes before it can respond.");
+  stage.request_from("Ada", S1, adas_booking);
+  stage.deliver({.from = S1, .to = S2});
+  stage.crash(S1);
+  stage.drop();
+  elect(stage, S2);
+  settle(stage);
+  stage.caption("S2 has committed the booking. Bob looks at the seat.");
+  stage.request_from("Bob", S2, "get 7A");
+  settle(stage);
+  stage.caption("Ada's client times out, and sends her booking again.");
+  stage.request_from("Ada", S2, adas_booking);
+  settle(stage);
+
+  // Ada sees one request, from the first attempt to the last response.
+  History history = stage.history();
+  require(stage, history.size() == 3, "the servers accept all three requests");
+  history.back().called = history.front().called;
+  history.erase(history.begin());
+  show_wrong_history(scene, stage, history,
+                     "2. The leader crashes, and Ada's client sends her booking a second time",
+                     "by her first attempt", "her one booking both worked and failed");
+}
+
+void stale_read(Scene& scene) {
+  Stage stage = three_servers();
+  stage.caption("S1 is cut off. S2 is elected, and commits Ada's booking.");
+  stage.partition({ServerSet{S1}, ServerSet{S2, S3}});
+  elect(stage, S2);
+  settle(stage);
+  stage.request_from("Ada", S2, adas_booking);
+  settle(stage);
+  pass_time(stage, 5ms);
+
+  // The chapter's server has no local reads, so we look in its store ourselves.
+  const std::string owner = stage.store(S1).get("7A");
+  stage.caption(fmt::format("Ada asks S1 who has 7A. A local read returns {}.", owner));
+  History history = stage.history();
+  history.push_back({.client = 1,
+                     .command = "get 7A",
+                     .called = stage.now(),
+                     .returned = stage.now(),
+                     .outcome = OperationOutcome::ok,
+                     .result = owner});
+  show_wrong_history(scene, stage, history,
+                     "3. A leader that has been replaced answers a read from its own copy",
+                     "a stale read", "the read began after the booking's ok");
+}
+
+void mislead_a_client(Scene& scene) {
+  scene.say(
+      "Clients see only a history of requests and responses. It is linearizable if a single server "
+      "could have given those responses, running each request once between its start and its end. "
+      "A checker tests that for three short runs, in which Raft works perfectly. \"get 7A\" "
+      "returns the seat's owner.");
+  scene.ask("Can Ada still get a wrong response?");
+  wrong_result(scene);
+  retried_write(scene);
+  stale_read(scene);
 }
 
 // ---- Faults under load
@@ -155,8 +280,9 @@ Table final_state(const Stage& stage, ServerId leader) {
 
 void faults_under_load(Scene& scene, Stage& stage) {
   scene.say(
-      "Now three clients keep reading and writing other data, while we crash the leader, slow down "
-      "a disk and replace a server. The network loses 1% of messages and duplicates 1%.");
+      "Our five servers compare terms and put reads in the log, and their clients don't retry "
+      "after a timeout. Three clients now read and write other data, while we crash the leader, "
+      "slow down a disk and replace a server. The network loses 1% of messages and duplicates 1%.");
   scene.ask("Does any client get a wrong response?");
   NarratedRun run(scene, stage);
   run.run_for(100ms);
@@ -179,8 +305,7 @@ void faults_under_load(Scene& scene, Stage& stage) {
                   history.operations, history.unknown_outcomes, longest_outage(stage) / 1ms));
   scene.show(table);
   scene.verdict(Finding::safe, stage, history.verdict == Verdict::linearizable,
-                "all five servers have the same state, and a single server could have given the "
-                "same responses (linearizability)");
+                "all five servers have the same state, and the history is linearizable");
 }
 
 }  // namespace chapter_6
@@ -194,8 +319,9 @@ int demo_cluster(Telling& tell) {
        .seed = tell.seed(11),
        .network = {{.delay_min = 3ms, .delay_max = 9ms, .loss = 10'000, .duplication = 10'000}},
        .disk = {.sync_min = 100us, .sync_max = 900us}});
-  return play(tell, "2a",
+  return play(tell, "3a",
               {{"A leader is cut off", [&](Scene& scene) { isolate_the_leader(scene, stage); }},
+               {"Three ways to mislead a client", mislead_a_client},
                {"Faults under load", [&](Scene& scene) { faults_under_load(scene, stage); }}});
 }
 

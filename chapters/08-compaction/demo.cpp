@@ -101,7 +101,7 @@ std::string log_text(const Stage& stage, ServerId server) {
 void inside_a_snapshot(Scene& scene) {
   scene.say(
       "Now the servers take a snapshot every five entries, and we look at S1 after each command. "
-      "[#2 x=1] is the entry at index 2.");
+      "[#2 x=1] is the entry at index 2. The leader starts with an empty entry, a no-op.");
   scene.ask("We set x three times. What does the snapshot keep?");
   Stage stage = small_cluster(scene.seed(8));
   Table table{"command", "snapshot", "log"};

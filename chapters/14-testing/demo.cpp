@@ -222,7 +222,8 @@ Schedule shrink_figure_8(Scene& scene, const Schedule& original) {
       story_of(shrunk, simulator),
       fmt::format("{} remain. The table omits those that don't elect, append, commit or partition. "
                   "\"deliver\" takes the oldest message on a link, and \"deliver last\" the "
-                  "newest, which overtakes the others. An entry is written [term:command]",
+                  "newest, which overtakes the others. An entry is written [term:command], and "
+                  "each leader starts with an empty one, a no-op",
                   shrunk.size()));
   const std::string& violation = simulator.checker.violation;
   scene.verdict(Finding::broken, simulate(shrunk, commit_check), !violation.empty(),

@@ -109,7 +109,8 @@ Stage run_power_failure(std::string_view disabled_rule, std::uint64_t seed) {
 void parallel_write(Scene& scene) {
   scene.say(
       "The library's leader sends an entry while it is still syncing it. S1's disk hangs, and only "
-      "S2 receives Ada's booking. Then S1 loses power, restarts, and holds an election with S3.");
+      "S2 receives Ada's booking. Then S1 loses power, restarts, and holds an election with S3. "
+      "Each leader starts its term with an empty entry, a no-op.");
   scene.ask("S1 and S2 both had the entry. Could S1 commit it?");
   const LogIndex booking{2};
   const Stage without = run_power_failure("wait-for-own-write", scene.seed(1));
@@ -160,7 +161,10 @@ Backlog run_slow_link(std::string_view disabled_rule, std::uint64_t seed) {
 }
 
 Table::Row backlog_row(const char* label, const Backlog& run) {
-  return {label, std::to_string(run.max_in_flight), to_string(run.stage.applied(S3))};
+  const LogIndex applied = run.stage.applied(S3);
+  const auto entries = run.stage.view(S3).log->entries().first(applied.value);
+  const auto applied_commands = std::ranges::count(entries, EntryKind::command, &Entry::kind);
+  return {label, std::to_string(run.max_in_flight), std::to_string(applied_commands)};
 }
 
 void flow_control(Scene& scene) {
@@ -171,7 +175,7 @@ void flow_control(Scene& scene) {
   scene.ask("Does S3 still get every entry?");
   const Backlog without = run_slow_link("limit-in-flight", scene.seed(1));
   const Backlog with = run_slow_link("", scene.seed(1));
-  Table table{"", "most in flight", "S3 has applied"};
+  Table table{"", "most in flight", "commands applied by S3"};
   table.add_row(backlog_row("no window", without));
   table.mark_row("one per command");
   table.add_row(backlog_row("a window", with));

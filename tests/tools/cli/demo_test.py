@@ -16,6 +16,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
+ROOT = Path(__file__).resolve().parents[3]
 RAFT = os.path.abspath(sys.argv.pop(1))
 ENVIRONMENT = {**os.environ, "COLUMNS": "80", "NO_COLOR": "1", "CI": ""}
 PROMPT = "  [Enter]"
@@ -119,7 +120,7 @@ class Scenes(DemoTest):
 
     def test_the_fencing_replay_shows_the_client_and_explains_its_failed_write(self):
         self.raft("demo", 11, "--trace", "run.jsonl", "--trace-all")
-        replay = (self.folder / "run-5b.jsonl").read_text(encoding="utf-8")
+        replay = (self.folder / "run-2b.jsonl").read_text(encoding="utf-8")
         self.assertRegex(replay, r'"result":"failed","client_name":"A"(?s:.*)is committed like')
 
     def test_no_other_traffic_hides_bobs_entry_in_the_first_replay(self):
@@ -127,8 +128,35 @@ class Scenes(DemoTest):
         replay = (self.folder / "run.jsonl").read_text(encoding="utf-8")
         before, after = replay.split("has deleted Bob's")
         commands = set(re.findall(r'"command": ?"([^"]+)"', before))
-        self.assertEqual(commands, {"book 7A Ada", "book 7B Bob", "book 7A Kim"})
+        self.assertEqual(commands, {"book 7A Ada", "book 7B Bob", "book 7A Cleo"})
         self.assertIn("SAFE: all five servers have the same state", after)
+
+    def test_demo_6_shows_a_history_and_a_verdict_for_each_way_to_mislead_a_client(self):
+        scene = self.raft("demo", 6).split("Scene ")[2]
+        rows = re.findall(r"(?m)^  Ada +(.*?) +\d+ to \d+ +(\w+) +<- .*\nBROKEN: not linearizable",
+                          scene)
+        self.assertEqual(rows, [("book 7A Ada", "ok"), ("book 7A Ada", "taken"),
+                                ("get 7A", "nothing")])
+
+    def test_demo_11_is_short_and_needs_only_the_conditional_write(self):
+        text = self.raft("demo", 11)
+        self.assertLessEqual(len(text.splitlines()), 80)
+        self.assertNotRegex(text, r"grant \d|lease \d|renew \d|watch ")
+
+    def test_a_demo_explains_a_no_op_before_it_shows_one(self):
+        for number in (3, 4, 5, 6, 8, 14, 15):
+            with self.subTest(demo=number):
+                before, entry, _ = self.raft("demo", number).partition("no-op]")
+                self.assertTrue(entry)
+                self.assertRegex(" ".join(before.split()), r"empty \w+, a no-op|no-op, the empty")
+        self.assertRegex(self.raft("demo", 15), r"\n  a window +4 +100\n")  # without the no-op
+
+    def test_demo_5_writes_a_joint_configuration_as_its_exercises_do(self):
+        joint = r"\{S\d( S\d)* \| S1 S2 S3\}"
+        self.assertRegex(self.raft("demo", 5), rf"\[1:{joint}\]")
+        for name in ("01-two-lists", "03-two-majorities"):
+            page = ROOT / "exercises/05-membership" / name / "exercise.md"
+            self.assertRegex(page.read_text(encoding="utf-8"), rf"S1 \(leader\): [^.]*{joint}")
 
 
 class Waiting(DemoTest):

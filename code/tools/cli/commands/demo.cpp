@@ -42,7 +42,7 @@ constexpr std::array<Demo, 17> all_demos = {{
     {8, "08-compaction", "snapshots replace old log entries", demo_compaction},
     {9, "09-clients", "exactly-once commands and linearizable reads", demo_clients},
     {10, "10-availability", "pre-vote, check-quorum and leadership transfer", demo_availability},
-    {11, "11-store", "revisions, watches and leases", demo_store},
+    {11, "11-store", "revisions prevent lost updates and late writes", demo_store},
     {12, "12-security", "authentication and authorization", demo_security},
     {13, "13-performance", "latency, batching and pipelining", demo_performance},
     {14, "14-testing", "a fuzzer finds Figure 8 and shrinks it", demo_testing},

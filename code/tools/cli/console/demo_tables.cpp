@@ -28,13 +28,9 @@ std::string pointer_line(const Screen& screen, std::size_t column, std::size_t l
   return indent + bold(screen, fmt::format("{} {}", note, carets)) + "\n";
 }
 
-// For example, [1:no-op], [1:7A Ada] or [2:{1 2 4}].
+// For example, [1:no-op], [1:7A Ada] or [2:{S1 S2 S4}].
 std::string grid_cell(const Entry& entry) {
-  if (entry.kind == EntryKind::configuration) {
-    std::string text = entry_text(entry);
-    std::erase(text, 'S');
-    return "[" + text + "]";
-  }
+  if (entry.kind == EntryKind::configuration) return "[" + entry_text(entry) + "]";
   constexpr std::string_view verb = "book ";
   std::string content = content_of(entry);
   if (content.starts_with(verb)) content.erase(0, verb.size());
@@ -85,14 +81,16 @@ std::string Table::text(const Screen& screen) const {
   return text;
 }
 
-Table log_grid(const Stage& stage, std::initializer_list<EntryMark> marks) {
+namespace {
+
+Table log_grid_from(LogIndex first, const Stage& stage, std::initializer_list<EntryMark> marks) {
   LogIndex last;
   for (const ServerId server : stage.servers()) {
     last = std::max(last, stage.view(server).log->last_index());
   }
   Table::Row header = {"", "role", "term", "commit"};
   const std::size_t first_column = header.size();
-  for (LogIndex index{1}; index <= last; index = index.next()) {
+  for (LogIndex index = first; index <= last; index = index.next()) {
     header.push_back("index " + to_string(index));
   }
   Table grid;
@@ -101,16 +99,34 @@ Table log_grid(const Stage& stage, std::initializer_list<EntryMark> marks) {
     const View view = stage.view(server);
     Table::Row row = {to_string(server), role_or_crashed(stage, server),
                       to_string(view.term_and_vote.current_term), to_string(view.commit_index)};
-    for (LogIndex index{1}; index <= view.log->last_index(); index = index.next()) {
+    for (LogIndex index = first; index <= view.log->last_index(); index = index.next()) {
       row.push_back(view.log->contains(index) ? grid_cell((*view.log)[index]) : "compacted");
     }
     grid.add_row(std::move(row));
     for (const EntryMark& mark : marks) {
       if (server != mark.server || mark.note.empty()) continue;
-      grid.mark_cell(first_column + mark.index.value - 1, mark.note);
+      grid.mark_cell(first_column + mark.index.value - first.value, mark.note);
     }
   }
   return grid;
+}
+
+bool fits(const Table& table) {
+  const std::string text = table.text({});
+  return std::ranges::all_of(lines_of(text),
+                             [](std::string_view line) { return length_of(line) <= max_width; });
+}
+
+}  // namespace
+
+Table log_grid(const Stage& stage, std::initializer_list<EntryMark> marks) {
+  constexpr LogIndex first{1};
+  Table grid = log_grid_from(first, stage, marks);
+  const auto marks_first = [&](const EntryMark& mark) {
+    return !mark.note.empty() && mark.index <= first;
+  };
+  if (fits(grid) || std::ranges::any_of(marks, marks_first)) return grid;
+  return log_grid_from(first.next(), stage, marks);
 }
 
 std::string message_table(const Trace& trace, std::size_t seen, const Screen& screen,

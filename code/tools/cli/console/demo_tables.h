@@ -48,7 +48,7 @@ struct EntryMark {
 };
 
 /// Each server's role, term, commit index and log, with one column per index. For short logs.
-/// A server can have one mark.
+/// A server can have one mark. A grid that is too wide leaves out index 1, unless that is marked.
 Table log_grid(const Stage& stage, std::initializer_list<EntryMark> marks = {});
 
 /// The run after its first `seen` events, with one column per server. Only the end of a long run
