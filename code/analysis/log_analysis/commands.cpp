@@ -16,7 +16,7 @@ bool is_number(std::string_view word) {
 // Brackets and quotes that open inside a word belong to it, as in put(x, 1) and {S1 S2 | S3}.
 std::string_view first_word(std::string_view text) {
   std::size_t length = 0;
-  for (; length < text.size() && !is_one_of(text[length], " \t\n,;|/[])"); ++length) {
+  for (; length < text.size() && !is_one_of(text[length], " \t\n,;|/[])`"); ++length) {
     if (text[length] == '(' && length == 0) break;
     const std::size_t kind = std::string_view("({\"").find(text[length]);
     if (kind == text.npos) continue;
@@ -34,6 +34,17 @@ bool continues_command(std::string_view word) {
 }
 
 }  // namespace
+
+std::string command_in(std::string_view text) {
+  if (text == "-" || text == "\"\"") return std::string(no_op);
+  if (text.size() < 2 || !text.starts_with('"') || !text.ends_with('"')) return std::string(text);
+  std::string command;
+  for (std::size_t i = 1; i + 1 < text.size(); ++i) {
+    if (text[i] == '\\' && i + 2 < text.size() && is_one_of(text[i + 1], "\"\\")) ++i;
+    command += text[i];
+  }
+  return command;
+}
 
 std::size_t entry_length(std::string_view line, std::size_t at) {
   if (at > 0 && !is_one_of(line[at - 1], " \t\n,;|/[(`")) return 0;

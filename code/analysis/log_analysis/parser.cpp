@@ -37,6 +37,12 @@ std::vector<std::string> commands_in(const Row& row) {
   return commands;
 }
 
+bool has_configuration(const Row& row) {
+  return std::ranges::any_of(row.cells, [](const Token& token) {
+    return token.command.starts_with('{') || token.command.starts_with("config ");
+  });
+}
+
 // Dashes, gaps and empty cells after the last entry only fill a table.
 std::expected<std::optional<Log>, std::string> read_log(const Row& row) {
   Log log;
@@ -262,6 +268,10 @@ std::expected<Drawing, std::string> parse_drawing(std::string_view bytes) {
   for (const Row& row : *rows) {
     drawing.logs.push_back(*read_log(row));
     drawing.commands.push_back(commands_in(row));
+  }
+  if (std::ranges::any_of(*rows, has_configuration)) {
+    drawing.assumptions.emplace_back(
+        "Configuration entries are treated as ordinary commands, so the voters never change.");
   }
   if (*first_index > 1) {
     if (auto added = add_omitted_entries(drawing, *first_index); !added) {

@@ -2,18 +2,59 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
+#include <string_view>
 
+#include "analysis/log_analysis/commands.h"
+#include "analysis/log_analysis/rows.h"
 #include "analysis/log_analysis/wording.h"
 
 namespace raft::log_analysis {
 namespace {
 
+using Commands = std::map<std::pair<Term, std::size_t>, std::string>;  // by term and index
+
+Commands drawn_commands(const Drawing& drawing) {
+  Commands commands;
+  for (Server server = 0; server < drawing.commands.size(); ++server) {
+    if (!drawing.logs[server]) continue;
+    for (std::size_t i = 0; i < drawing.commands[server].size(); ++i) {
+      const std::string& command = drawing.commands[server][i];
+      if (!command.empty()) commands[{(*drawing.logs[server])[i], i + 1}] = command;
+    }
+  }
+  return commands;
+}
+
+// Chapter 4's finished program appends a no-op as soon as it is elected.
+bool can_start_with_no_op(const Leadership& step, const Commands& drawn) {
+  const auto first = drawn.find({step.term, step.before[step.leader].size() + 1});
+  return step.appended() > 0 && (first == drawn.end() || first->second == no_op);
+}
+
+std::string string_literal(std::string_view text) {
+  std::string literal = "\"";
+  for (const char c : text) {
+    if (c == '"' || c == '\\') literal += '\\';
+    literal += c;
+  }
+  return literal + '"';
+}
+
+std::string command_literal(const std::string& command) {
+  if (command == no_op) return "\"\"";  // the program takes an empty command for a no-op
+  const auto is_plain = [](char c) { return c == '=' || is_digit(c) || (c >= 'a' && c <= 'z'); };
+  return std::ranges::all_of(command, is_plain) ? command : string_literal(command);
+}
+
 class ScenarioWriter {
  public:
   ScenarioWriter(Drawing drawing, const Run& run)
       : drawing_(std::move(drawing)),
-        has_no_ops_(std::ranges::all_of(run, [](const auto& step) { return step.appended() > 0; })),
+        commands_(drawn_commands(drawing_)),
+        has_no_ops_(std::ranges::all_of(
+            run, [&](const Leadership& step) { return can_start_with_no_op(step, commands_); })),
         terms_(drawing_.size()),
         is_leader_(drawing_.size()) {
     write_setup();
@@ -43,7 +84,7 @@ class ScenarioWriter {
   // A scenario's servers are S1, S2 and so on, whatever the drawing calls them.
   void write_note(std::string note, bool with_key) {
     if (with_key && !renamed_.empty()) note += " Names in the drawing: " + listed(renamed_) + ".";
-    text_ += fmt::format("\nnote \"{}\"\n", note);
+    text_ += fmt::format("\nnote {}\n", string_literal(note));
   }
 
   void write_repeated(std::size_t count, const std::vector<std::string>& lines) {
@@ -78,13 +119,24 @@ class ScenarioWriter {
     for (std::size_t index = first; index <= step.after[step.leader].size(); ++index) {
       std::string& command = commands_[{step.term, index}];
       if (has_no_ops_ && index == first) {
-        command = "-";
+        command = no_op;
         continue;
       }
-      command = fmt::format("x={}", ++proposals_);
-      text_ += fmt::format("propose {} {}\n", drawing_.names[step.leader], command);
+      if (command.empty()) command = unused_command();
+      text_ +=
+          fmt::format("propose {} {}\n", drawing_.names[step.leader], command_literal(command));
     }
     text_ += "drop\n";
+  }
+
+  // For an entry whose command the drawing doesn't give.
+  std::string unused_command() {
+    while (true) {
+      std::string command = fmt::format("x={}", ++proposals_);
+      if (std::ranges::count(commands_, command, &Commands::value_type::second) == 0) {
+        return command;
+      }
+    }
   }
 
   // Each round trip either backs up by one entry or delivers one, and each reply makes the leader
@@ -103,25 +155,28 @@ class ScenarioWriter {
   }
 
   void write_expectations() {
-    write_note("The logs are now as drawn.", /*with_key=*/true);
+    std::string note = "The logs are now as drawn.";
+    for (const std::string& assumption : drawing_.assumptions) note += " " + assumption;
+    write_note(note, /*with_key=*/true);
     for (Server server = 0; server < drawing_.size(); ++server) {
       if (!drawing_.logs[server]) continue;
       std::string entries;
       std::size_t index = 0;
       for (const Term term : *drawing_.logs[server]) {
         if (++index > 1) entries += ", ";
-        entries += fmt::format("{}:{}", term, commands_[{term, index}]);
+        const std::string& command = commands_[{term, index}];
+        entries += fmt::format("{}:{}", term, command == no_op ? "-" : command_literal(command));
       }
       text_ += fmt::format("expect log {} = [{}]\n", drawing_.names[server], entries);
     }
   }
 
   Drawing drawing_;
+  Commands commands_;
   std::vector<std::string> renamed_;
   bool has_no_ops_;
   std::vector<Term> terms_;
   std::vector<bool> is_leader_;
-  std::map<std::pair<Term, std::size_t>, std::string> commands_;  // by term and index
   std::size_t proposals_ = 0;
   std::string text_;
 };

@@ -8,8 +8,9 @@
 
 namespace raft::log_analysis {
 
-/// A scenario for chapter 4's program that plays `run`, and then expects each given log. If some
-/// leader appends nothing, it uses that program as it is before the no-op is added.
+/// A scenario for chapter 4's program that plays `run`, and then expects each given log, with the
+/// commands that are drawn. If some leader appends nothing, or a drawn command first, it uses that
+/// program as it is before the no-op is added.
 std::string scenario_text(const Drawing& drawing, const Run& run);
 
 }  // namespace raft::log_analysis

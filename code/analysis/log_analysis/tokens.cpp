@@ -88,8 +88,8 @@ bool is_comment(std::string_view text) {
 // A command's length shifts the next entry, so the spaces before an entry tell nothing.
 Token entry_token(std::string_view entry) {
   const std::size_t colon = entry.find(':');
-  const std::string command(entry.substr(colon + 1));
-  return {Kind::number, std::string(entry.substr(0, colon)), 1, command == "-" ? "no-op" : command};
+  const std::string command = command_in(entry.substr(colon + 1));
+  return {Kind::number, std::string(entry.substr(0, colon)), 1, command};
 }
 
 std::vector<Token> tokens_of(const std::string_view whole_line, bool reads_commands) {

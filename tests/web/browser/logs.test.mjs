@@ -134,6 +134,26 @@ for (const text of ['1 2 4/1 2/1 2/1/1 3', '1 2/1 2/1 3']) {
   });
 }
 
+onPage('a drawing opens with its commands, or the playground says what differs', {},
+  async (page) => {
+    const open = async (text) => {
+      await type(page, text);
+      await page.getByRole('link', { name: 'Open the run in the playground' }).click();
+      await page.locator('.telling', { hasText: 'The logs are now as drawn' }).waitFor();
+      return page.locator('.raft-playground[data-state=ready]').evaluate((root) => {
+        const { model, n } = root.playground.rehearsal;
+        const logs = [...model.at(n).servers.values()].map(({ log }) => log.range(1));
+        return logs.map((log) => log.map(({ term, command }) => `${term}:${command ?? '-'}`));
+      });
+    };
+    assert.deepEqual(await open('1:x=1 1:x=2 / 1:x=1 1:x=2 / 1:x=1'),
+      [['1:x=1', '1:x=2'], ['1:x=1', '1:x=2'], ['1:x=1']]);
+    await page.goBack();
+    assert.deepEqual(await open('S1: 1:book 7A Ada 1:- 2:{S1 S2}\nS2: 1 1\nS3: -'),
+      [['1:book 7A Ada', '1:-', '2:{S1 S2}'], ['1:book 7A Ada', '1:-'], []]);
+    assert.match(await page.innerText('.telling'), /Configuration entries are treated as ordinary/);
+  });
+
 for (const viewport of [laptop, phone]) {
   onPage(`at ${viewport.width} px, the playground shows all of Figure 7 until it changes`,
     { viewport }, async (page) => {
