@@ -60,7 +60,8 @@ constexpr std::array<const char*, 11> likely_mistakes = {
     "Are the file and its directory synced before a message that depends on them is sent? Is a "
     "failed fsync retried and then trusted? Is corruption mistaken for the end of the log?",
     "Does a snapshot contain only applied state, with the configuration as of its last entry? Does "
-    "a follower replace its whole state when it installs one? Can it mix chunks of two snapshots?"};
+    "a follower replace its whole state when it installs one, and discard a log that conflicts "
+    "with it? Can it mix chunks of two snapshots?"};
 
 constexpr PromiseTexts<Invariant, 11> texts{all_names, clauses, likely_mistakes};
 

@@ -49,6 +49,11 @@ std::optional<Violation> Invariants::check(const StateSummary& after,
     auto verdict = std::visit([&](const auto& what) { return hear(server, what); }, occurrence);
     if (verdict) return verdict;
   }
+  for (const Occurrence& occurrence : happened) {
+    const auto* installed = std::get_if<trace::SnapshotInstalled>(&occurrence);
+    if (!installed) continue;
+    if (auto verdict = state_after(installed->snapshot, after, log)) return verdict;
+  }
   return look(server, after, log);
 }
 
@@ -61,6 +66,7 @@ std::optional<Violation> Invariants::check_restart(const View& now) {
   server.log.clear();
   if (now.snapshot && *now.snapshot != Snapshot{}) {
     if (auto verdict = begin_with(server, *now.snapshot)) return verdict;
+    if (auto verdict = state_after(*now.snapshot, summary_of(now), now.log)) return verdict;
   }
   return look(server, summary_of(now), now.log);
 }
@@ -263,13 +269,13 @@ Invariants::Verdict Invariants::append(Server& server, const Entry& entry) {
     verdict =
         broken(Invariant::log_matching, server.id,
                {to_string(known_[number].holder) + " appended " + describe(number, index) + ".",
-                to_string(server.id) + " appended " + described(entry) +
+                to_string(server.id) + " has " + described(entry) +
                     " with the same index and term."});
   } else if (number != 0 && known_[number].previous != server.last_entry()) {
     verdict = broken(Invariant::log_matching, server.id,
                      {to_string(known_[number].holder) + " appended " + describe(number, index) +
                           " after " + describe_before(known_[number].previous, index) + ".",
-                      to_string(server.id) + " appended the same entry after " +
+                      to_string(server.id) + " has the same entry after " +
                           describe_before(server.last_entry(), index) + "."});
   }
   if (verdict) return verdict;
@@ -338,7 +344,7 @@ Invariants::Verdict Invariants::commit(Server& server, LogIndex index) {
   bool news =
       false;  // whether an entry is committed that was not, or in an earlier term than known
   for (LogIndex i = server.commit_index.next(); i <= index; i = i.next()) {
-    const Commitment mine{server.log[i.value - 1], term, server.id};
+    const Commitment mine{server.log[i.value - 1], term, server.id, server.role};
     if (i.value > committed_.size()) {
       committed_.push_back(mine);
       news = true;
@@ -347,14 +353,15 @@ Invariants::Verdict Invariants::commit(Server& server, LogIndex index) {
     Commitment& known = committed_[i.value - 1];
     if (known.entry != mine.entry) {
       auto verdict = broken(Invariant::state_machine_safety, server.id,
-                            {to_string(known.server) + " committed " + describe(known.entry, i) +
-                                 in_term(known.term) + ".",
-                             to_string(server.id) + " committed " + describe(mine.entry, i) +
-                                 in_term(term) + ", and will apply it."});
+                            {describe(known, i) + ".",
+                             describe(mine, i) + ", so it can apply it."});
       if (verdict) return verdict;
     } else if (mine.term < known.term) {
       known = mine;
       news = true;
+    } else if (mine.term == known.term && known.role != RoleName::leader &&
+               mine.role == RoleName::leader) {
+      known = mine;
     }
   }
   server.commit_index = index;
@@ -372,8 +379,7 @@ Invariants::Verdict Invariants::completeness_of_new_leader(const Server& leader)
     if (held != commitment.entry) {
       return broken(
           Invariant::leader_completeness, leader.id,
-          {to_string(commitment.server) + " committed " + describe(commitment.entry, index) +
-               in_term(commitment.term) + ".",
+          {describe(commitment, index) + ".",
            to_string(leader.id) + " became leader of term " + to_string(term) +
                " without it: " + describe_instead(held, index, leader.last_index()) + "."});
     }
@@ -396,7 +402,7 @@ Invariants::Verdict Invariants::completeness_of_past_leaders(const Server& serve
     if (held == entry) continue;
     return broken(
         Invariant::leader_completeness, server.id,
-        {to_string(server.id) + " committed " + describe(entry, index) + in_term(term) + ".",
+        {describe(Commitment{entry, term, server.id, server.role}, index) + ".",
          to_string(reign->leader) + " had become leader of term " + to_string(reign->term) +
              " without it: " + describe_instead(held, index, reign->last_index) + "."});
   }

@@ -55,6 +55,11 @@ class Invariants {
   /// violation in itself; what it does with it may be one. O(length of the log).
   std::optional<Violation> check_restart(const View& now);
 
+  /// Names `leader` in reports as the server that committed the entries under its commit index,
+  /// where only a follower is known to have. A leader that writes in parallel announces a commit
+  /// before its own step is durable, so its follower's step can be checked first.
+  void credit_commits(const View& leader);
+
   /// Another server takes this one's place and name. What the first has said of terms, votes and
   /// entries binds the others, and not the second; and a term that one has led the other must not.
   void replaced(ServerId server) {
@@ -105,6 +110,7 @@ class Invariants {
     EntryNumber entry = 0;
     Term term = {};
     ServerId server = {};
+    RoleName role = RoleName::leader;
 
     friend bool operator==(const Commitment&, const Commitment&) = default;
   };
@@ -167,6 +173,7 @@ class Invariants {
   Verdict look_at_applied(Server& server, const StateSummary& now);
 
   Verdict begin_with(Server& server, const Snapshot& snapshot) const;
+  Verdict state_after(const Snapshot& snapshot, const StateSummary& now, const Log* log) const;
   Verdict end_of(const Server& server, const Snapshot& snapshot) const;
   Verdict members_in(const Server& server, const Snapshot& snapshot) const;
   Verdict take_role(Server& server, RoleName role, Term term);
@@ -182,6 +189,7 @@ class Invariants {
 
   EntryNumber entry_of(const Reign& reign, LogIndex index) const;
   std::string describe(EntryNumber number, LogIndex index) const;
+  std::string describe(const Commitment& commitment, LogIndex index) const;
   std::string describe_before(EntryNumber number, LogIndex index) const;
   std::string describe_instead(EntryNumber number, LogIndex index, LogIndex last) const;
   std::uint64_t digest_of_votes(const Relabelling& names, std::span<const Term> earliest) const;

@@ -22,6 +22,42 @@ Invariants::Verdict Invariants::begin_with(Server& server, const Snapshot& snaps
   return {};
 }
 
+// A server that has just installed or loaded a snapshot may never have stored the entries that it
+// covers. The general checks would say that the server has deleted them, or lowered its indexes.
+Invariants::Verdict Invariants::state_after(const Snapshot& snapshot, const StateSummary& now,
+                                            const Log* log) const {
+  const LogIndex last = snapshot.last.index;
+  if (!committed(last)) return {};
+  const std::string name = to_string(now.server);
+  const auto violated = [&](Invariant general, const std::string& fact) {
+    const bool watched = watched_.contains(Invariant::snapshot_safety);
+    return broken(watched ? Invariant::snapshot_safety : general, now.server,
+                  {name + " has a snapshot that ends with " +
+                       describe(committed_[last.value - 1].entry, last) + ".",
+                   name + fact + "."});
+  };
+  if (log && log->contains(last) && log->term_at(last) != snapshot.last.term) {
+    return violated(Invariant::commit_monotonicity,
+                    " has kept a log that conflicts with it, with " + entry_text((*log)[last]) +
+                        " at that index");
+  }
+  const bool has_entries = now.last.index > now.log_start;
+  if (now.last.index < last || (has_entries && now.last.term < snapshot.last.term)) {
+    return violated(Invariant::commit_monotonicity,
+                    " has kept a log that ends at index " + to_string(now.last.index) +
+                        ", with term " + to_string(now.last.term));
+  }
+  if (now.commit_index < last) {
+    return violated(Invariant::commit_monotonicity,
+                    "'s commit index is only " + to_string(now.commit_index));
+  }
+  if (now.last_applied < last) {
+    return violated(Invariant::apply_order,
+                    "'s last applied index is only " + to_string(now.last_applied));
+  }
+  return {};
+}
+
 Invariants::Verdict Invariants::end_of(const Server& server, const Snapshot& snapshot) const {
   const auto [term, index] = snapshot.last;
   const Entry* there = committed(index);

@@ -50,8 +50,15 @@ void Stage::judge(ServerId id) {
     if (!setup_.check_invariants) continue;
     if (step->found) note(id, invariants_.check_restart(*step->found));
     if (violation_) return;
-    note(id, invariants_.check(step->after, step->happened, step->log));
+    const StateSummary after = step->after;
+    const bool reports_first = after.role != RoleName::leader && after.commit_index.value > 0 &&
+                               !invariants_.committed(after.commit_index);
+    note(id, invariants_.check(after, step->happened, step->log));
     if (violation_) return;
+    if (!reports_first) continue;
+    for (const ServerId other : servers_) {
+      if (summary(other).role == RoleName::leader) invariants_.credit_commits(view(other));
+    }
   }
 }
 

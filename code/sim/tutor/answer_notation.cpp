@@ -9,6 +9,7 @@
 #include <set>
 #include <utility>
 
+#include "sim/tutor/answer_phrases.h"
 #include "sim/tutor/words.h"
 
 namespace raft::tutor {
@@ -101,15 +102,16 @@ bool denotes_none(Tokens tokens) {
   if (join_tokens(tokens) == "-") return true;
   remove_words(tokens, {"-", "server", "servers", "node", "nodes", "leader", "entry", "entries",
                         "vote", "votes", "change", "revision", "side", "is", "can", "at", "all"});
-  return is_any_of(join_tokens(tokens, ""), {"no", "none", "noone", "nobody", "nothing", "neither",
-                                             "noneofthem", "0", "\u2205"});
+  remove_words(tokens, {"there", "are", "of", "them", "the", "these", "follower", "followers"});
+  return is_any_of(join_tokens(tokens, ""),
+                   {"no", "none", "noone", "nobody", "nothing", "neither", "0", "\u2205"});
 }
 
 // ---- yes or no, and choices
 
 std::string standard_word(const std::string& word) {
-  if (is_any_of(word, {"y", "true"})) return "yes";
-  if (is_any_of(word, {"n", "false"})) return "no";
+  if (is_any_of(word, {"y", "yeah", "yep", "true"})) return "yes";
+  if (is_any_of(word, {"n", "nope", "false"})) return "no";
   if (is_any_of(word, {"maybe", "possibly"})) return "perhaps";
   return word;
 }
@@ -168,13 +170,12 @@ Tokens split_servers(const std::string& token) {
 
 Normalized normalize_servers(Tokens tokens) {
   // In "2 servers" the number is a count, and doesn't mean S2.
-  if (tokens.size() == 2 && is_number(tokens[0]) &&
-      is_any_of(tokens[1], {"server", "servers", "node", "nodes"})) {
-    return {};
-  }
-  remove_words(tokens,
-               {"s", "server", "servers", "node", "nodes", "the", "and", "or", "/", "only", "just",
-                "both", "either", "alone", "itself", "reply", "replies", "it", "is"});
+  const std::initializer_list<std::string_view> nouns = {
+      "server", "servers", "node", "nodes", "replica", "replicas", "follower", "followers"};
+  if (tokens.size() == 2 && is_number(tokens[0]) && is_any_of(tokens[1], nouns)) return {};
+  remove_words(tokens, nouns);
+  remove_words(tokens, {"s", "the", "and", "or", "/", "only", "just", "both", "either", "alone",
+                        "itself", "reply", "replies", "it", "is"});
   Tokens servers;
   for (const std::string& token : tokens) {
     for (std::string& server : split_servers(token)) servers.push_back(std::move(server));
@@ -346,7 +347,8 @@ Normalized normalize_by_type(std::string_view answer, const AnswerContext& conte
 }  // namespace
 
 std::string normalize_answer(std::string_view answer, const AnswerContext& context) {
-  return normalize_by_type(answer, context).value_or(std::string(answer));
+  const std::string text = rephrased(answer, context).value_or(std::string(answer));
+  return normalize_by_type(text, context).value_or(std::string(answer));
 }
 
 std::vector<std::string> answer_words(std::string_view answer) { return tokenize_answer(answer); }
@@ -384,9 +386,12 @@ bool qualifies_number(std::string_view answer, std::string_view question) {
   for (std::size_t at = 0; at < tokens.size(); ++at) {
     if (at > 0 && tokens[at - 1] == "not" && denotes_none({tokens[at]})) return true;
     if (!is_number(bare_number(tokens[at], question))) continue;
-    if (at > 0 && is_any_of(tokens[at - 1], {"-", "not", "than", "or"})) return true;
+    if (at > 0 && is_any_of(tokens[at - 1], {"-", "not", "than", "or", "least", "most"})) {
+      return true;
+    }
     if (at == 1 && is_any_of(tokens[0], {"<", ">", "under", "over", "below", "above"})) return true;
     if (at + 1 == tokens.size()) break;
+    if (at + 3 == tokens.size() && is_any_of(tokens.back(), {"least", "most"})) return true;
     const std::string_view unit = standard_unit(tokens[at + 1]);
     if (tokens[at + 1] == "or" || (!unit.empty() && unit != time_unit(question))) return true;
   }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/bugs/bugs.h"
+#include "sim/tutor/near_miss.h"
 
 namespace raft::tutor {
 namespace {
@@ -34,12 +35,9 @@ Verdict hunt(const ReadersFile& mine, std::string_view node, std::string_view bu
   const Bug& known = *find_bug(bug).value();
   const ScenarioRun wrong = run_on(*scenario, &known.node);
   if (wrong.passed()) {
-    return not_yet(fmt::format(
-        "Your scenario passes on both implementations, but it must fail on the buggy one. Create a "
-        "situation that triggers the bug. {}",
-        needs_violation
-            ? "Then continue the run until an invariant is violated."
-            : "If no invariant catches it, add an 'expect' statement for the correct behavior."));
+    return not_yet(
+        "Your scenario passes on both implementations, but it must fail on the buggy one.",
+        near_miss(wrong, right_node(node), known, needs_violation));
   }
   std::vector<Remark> says = told(wrong, mine, fmt::format(" --bug {}", bug));
   if (wrong.failures().empty()) {

@@ -8,9 +8,9 @@
 
 # Checks answer sheets.
 piece(sheets
-  sim/tutor/answer_arithmetic.cpp sim/tutor/answer_notation.cpp sim/tutor/answer_reasons.cpp
-  sim/tutor/answer_sheet.cpp sim/tutor/judge.cpp sim/tutor/judged_answers.cpp
-  sim/tutor/questions.cpp sim/tutor/words.cpp)
+  sim/tutor/answer_arithmetic.cpp sim/tutor/answer_notation.cpp sim/tutor/answer_phrases.cpp
+  sim/tutor/answer_reasons.cpp sim/tutor/answer_sheet.cpp sim/tutor/judge.cpp
+  sim/tutor/judged_answers.cpp sim/tutor/questions.cpp sim/tutor/words.cpp)
 
 # The command line of the exercise checkers. It has its own copies of four files of `console`.
 piece(exercise-main
@@ -37,7 +37,7 @@ piece(stage
   analysis/invariants/invariant.cpp analysis/invariants/invariants.cpp
   analysis/invariants/invariants_digest.cpp analysis/invariants/judge.cpp
   analysis/invariants/report.cpp analysis/invariants/rules.cpp
-  analysis/invariants/snapshot_safety.cpp
+  analysis/invariants/snapshot_safety.cpp analysis/invariants/commit_attribution.cpp
   sim/background/naive_replication.cpp sim/simulation/catalogue.cpp sim/simulation/contacts.cpp
   sim/simulation/liveness.cpp sim/simulation/liveness_demand.cpp sim/simulation/naive_host.cpp
   sim/simulation/network.cpp sim/simulation/network_model.cpp sim/simulation/sent_messages.cpp
@@ -134,7 +134,7 @@ piece(run-command
 piece(tasks
   sim/tutor/event_condition.cpp sim/tutor/hunt.cpp sim/tutor/predictions.cpp
   sim/tutor/readers_file.cpp sim/tutor/simulated_verdict.cpp sim/tutor/statement_rules.cpp
-  sim/tutor/task.cpp)
+  sim/tutor/near_miss.cpp sim/tutor/task.cpp)
 
 # ---- the third layer: everything
 # It also has all files of the other libraries in each wing's CMakeLists.txt.

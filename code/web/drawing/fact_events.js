@@ -31,7 +31,7 @@ function describes(fact, event, model) {
   }
   if (event.kind !== 'committed') return false;
   const [, index, term] =
-    /^\w+ committed .*\(index (\d+), term \d+\) in term (\d+)/.exec(fact) ?? [];
+    /^\w+ (?:committed|marked) .*\(index (\d+), term \d+\)[^"]* in term (\d+)/.exec(fact) ?? [];
   return event.index >= Number(index) &&
     model.at(event.seq).servers.get(event.server).term === Number(term);
 }

@@ -204,7 +204,7 @@ TEST(LogMatching, IsBrokenByTwoContentsOfOneEntry) {
   ASSERT_EQ(servers.broken(), "Log Matching");
   EXPECT_THAT(servers.violation->facts,
               ElementsAre("S1 appended \"x=1\" (index 2, term 2).",
-                          "S2 appended \"x=2\" with the same index and term."));
+                          "S2 has \"x=2\" with the same index and term."));
 }
 
 TEST(LogMatching, IsBrokenByOneEntryAfterTwoDifferentOnes) {
@@ -315,7 +315,8 @@ TEST(StateMachineSafety, IsBrokenByTwoEntriesCommittedAtOneIndex) {
   ASSERT_EQ(servers.broken(), "State Machine Safety");
   EXPECT_THAT(servers.violation->facts,
               ElementsAre("S1 committed \"x=1\" (index 1, term 4) in term 4.",
-                          "S2 committed \"x=2\" (index 1, term 3) in term 4, and will apply it."));
+                          "S2 marked \"x=2\" (index 1, term 3) as committed while it was a "
+                          "follower in term 4, so it can apply it."));
 }
 
 TEST(StateMachineSafety, RemembersWhatWasCommittedBeforeACrash) {
@@ -344,7 +345,7 @@ TEST(StateMachineSafety, IsTheOneThatServersWithoutTermsBreak) {
   ASSERT_EQ(servers.broken(), "State Machine Safety");
   EXPECT_THAT(servers.violation->facts,
               ElementsAre("S2 committed \"x=2\" (index 1).",
-                          "S1 committed \"x=1\" (index 1), and will apply it."));
+                          "S1 committed \"x=1\" (index 1), so it can apply it."));
 }
 
 TEST(TermMonotonicity, IsBrokenByATermThatFalls) {

@@ -92,6 +92,35 @@ TEST(SnapshotSafety, IsBrokenByAStateThatTheCommandsDoNotMake) {
   EXPECT_THAT(violation->facts.at(1), HasSubstr("is {x=2}"));
 }
 
+// The report must not say that it deleted entries or lowered an index that it never had.
+TEST(SnapshotSafety, IsBrokenByAServerThatDoesNotAdoptItsSnapshot) {
+  const auto report = [](const Log& log, LogIndex commit_index, LogIndex last_applied) {
+    const View view{.server = S2,
+                    .log = &log,
+                    .commit_index = commit_index,
+                    .last_applied = last_applied,
+                    .snapshot = &right};
+    const auto installed =
+        after_two_entries().check(view, Occurrences{trace::SnapshotInstalled{right}});
+    const auto restarted = after_two_entries().check_restart(view);
+    if (!installed || !restarted) return std::string(installed || restarted ? "differ" : "none");
+    EXPECT_EQ(installed->invariant, "Snapshot Safety");
+    EXPECT_EQ(installed->facts, restarted->facts);
+    EXPECT_EQ(installed->facts[0], "S2 has a snapshot that ends with \"x=1\" (index 2, term 1).");
+    return installed->facts[1];
+  };
+  Log log;
+  log.append(members({S1, S2}));
+  EXPECT_EQ(report(log, {2}, {2}), "S2 has kept a log that ends at index 1, with term 1.");
+  log.append(entry(2, "b=1"));
+  EXPECT_EQ(report(log, {2}, {2}),
+            "S2 has kept a log that conflicts with it, with 2:b=1 at that index.");
+  log.reset(right.last);
+  EXPECT_EQ(report(log, {0}, {0}), "S2's commit index is only 0.");
+  EXPECT_EQ(report(log, {2}, {1}), "S2's last applied index is only 1.");
+  EXPECT_EQ(report(log, {2}, {2}), "none");
+}
+
 // ---- the other invariants
 
 TEST(LogMatching, IsSeenBehindASnapshot) {
