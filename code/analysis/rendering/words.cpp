@@ -238,12 +238,12 @@ struct Deed {
     return "aborts the membership change: a new server did not catch up";
   }
   std::string operator()(const trace::SnapshotTaken& e) const {
-    return "takes a snapshot up to " + place(e.snapshot.last.index) +
-           "; its log now starts after " + place(e.log_start);
+    return "takes a snapshot up to " + place(e.snapshot.last.index) + " of " +
+           of_term(e.snapshot.last.term) + "; its log now starts after " + place(e.log_start);
   }
   std::string operator()(const trace::SnapshotInstalled& e) const {
-    return "installs the snapshot up to " + place(e.snapshot.last.index) +
-           ", replacing its state and its log";
+    return "installs the snapshot up to " + place(e.snapshot.last.index) + " of " +
+           of_term(e.snapshot.last.term) + ", replacing its state and its log";
   }
   std::string operator()(const trace::Saved& e) const { return saved_text(e); }
   std::string operator()(const trace::Crashed&) const {
@@ -284,8 +284,8 @@ struct Deed {
     const std::string client = client_text(e.client, e.client_name);
     const std::string which = " (operation " + std::to_string(e.operation) + ")";
     if (e.again) {
-      return client + " times out and retries " + readable(e.command) + " at " +
-             to_string(*e.again) + which;
+      return client + (e.after_rejection ? " retries " : " times out and retries ") +
+             readable(e.command) + " at " + to_string(*e.again) + which;
     }
     return (event.server ? "receives a request from " + client + ": " : client + " requests ") +
            readable(e.command) + which;

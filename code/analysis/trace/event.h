@@ -176,13 +176,15 @@ struct Invoked {
   std::uint32_t client = 0;
   std::uint64_t operation = 0;
   std::string command = {};
-  std::optional<ServerId> again = {};  ///< it has asked before, hears nothing, and asks this server
+  std::optional<ServerId> again = {};  ///< a retry at this server, after a timeout or a rejection
   std::optional<std::string> client_name = {};
+  bool after_rejection = false;  ///< the reason for `again`
 };
 /// What a client came to know of its request. After `unknown` it may yet be executed, or never.
 /// `refused` means that it was rejected, and will never be applied.
 enum class Outcome : std::uint8_t { ok, unknown, refused };
-/// The request ends for its client, with what the state machine answered.
+/// The request ends for its client, with what the state machine answered. After a rejection, the
+/// client may retry the same operation.
 struct Returned {
   std::uint32_t client = 0;
   std::uint64_t operation = 0;

@@ -173,6 +173,7 @@ void fields(auto& file, Like<trace::Invoked> auto& e) {
   file("operation", e.operation);
   file("command", e.command);
   file("again", e.again);
+  file.if_any("after_rejection", e.after_rejection);
   file("client_name", e.client_name);
 }
 void fields(auto& file, Like<trace::Returned> auto& e) {

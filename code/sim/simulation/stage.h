@@ -273,7 +273,7 @@ class Stage {
 
   // What a client or a server does for a client at a moment to come.
   struct ClientEvent {
-    enum class Kind : std::uint8_t { call, request, refused, answer, silence, impatience };
+    enum class Kind : std::uint8_t { call, request, refused, answer, silence, impatience, retry };
     VirtualTime due{0};
     std::uint64_t order = 0;
     Kind kind = Kind::call;

@@ -45,10 +45,26 @@ void Stage::handle(const ClientEvent& event) {
   Client& client = clients_[event.client - 1];
   const bool last = event.request == client.requests();
   switch (event.kind) {
-    case Kind::refused:
+    case Kind::refused: {
       if (!last) return;
+      std::string rejection = "rejected by " + to_string(client.server(servers_));
+      if (!event.text.empty()) rejection += ": " + event.text;
+      record(std::nullopt,
+             trace::Returned{event.client, event.operation, trace::Outcome::refused, rejection});
       client.pointed_to(event.leader);
-      return send_request(event, now_ + (event.leader ? VirtualTime{0} : client.workload().pause));
+      const VirtualTime when = now_ + (event.leader ? VirtualTime{0} : client.workload().pause);
+      schedule({.due = when,
+                .kind = Kind::retry,
+                .client = event.client,
+                .operation = event.operation});
+      return send_request(event, when);
+    }
+    case Kind::retry:  // only for the trace, since the request is already scheduled
+      return record(std::nullopt, trace::Invoked{.client = event.client,
+                                                 .operation = event.operation,
+                                                 .command = operation.command,
+                                                 .again = client.server(servers_),
+                                                 .after_rejection = true});
     case Kind::silence:
       if (!last) return;
       client.disappointed();
@@ -135,6 +151,9 @@ void Stage::reply(const Reply& reply) {
     const bool spins = refused->why != Refusal::not_leader &&
                        network_.model().treatment_of_clients().delay_max == VirtualTime{0};
     if (!spins) event.leader = refused->leader;
+    if (refused->why == Refusal::not_leader && refused->leader) {
+      event.text = "the leader is " + to_string(*refused->leader);
+    }
   } else {
     return;
   }

@@ -55,6 +55,11 @@ def is_named_response(event: Event) -> bool:
     return "client_name" in event and "server" in event
 
 
+def is_retried_rejection(event: Event) -> bool:
+    """A client of the `clients` statement retries after a rejection, so its operation goes on."""
+    return event.get("outcome") == "refused" and "client_name" not in event
+
+
 def fields(event: Event) -> dict[str, Any]:
     """The event's fields, and some derived ones, for use in a label."""
     found = {"result": "", **event, "time": f"{round(event['t'] / 1000, 1):g}"}
@@ -88,6 +93,8 @@ def label(event: Event) -> str:
     """A few words. A message must have the field `name` (see Run)."""
     if event["kind"] == "sent":
         return MESSAGE_LABELS.get(event["name"], event["name"]).format_map(fields(event))
+    if is_retried_rejection(event):
+        return str(event["result"])
     if event["kind"] == "stopped":
         return "fails to start" if event.get("at_start") else "stops"
     if event["kind"] != "role_changed":

@@ -53,7 +53,7 @@ def operations(run: Run) -> list[Operation]:
             case "invoked" if "again" not in event:
                 begin((event["client"], event["operation"]),
                       Operation(event_words.client_of(event), event["command"], event))
-            case "returned":
+            case "returned" if not event_words.is_retried_rejection(event):
                 finish((event["client"], event["operation"]), event)
             case "read_asked":
                 begin((server, event["key"]), Operation("", f"get {event['key']}", event))

@@ -3,6 +3,10 @@
 
 #include <gtest/gtest.h>
 
+#include <cstdint>
+#include <map>
+
+#include "analysis/linearizability/client_history.h"
 #include "sim/simulation/stage.h"
 
 namespace raft {
@@ -62,6 +66,35 @@ TEST(AClientThatAsksAgain, is_seen_in_the_trace_and_its_history_has_one_operatio
   }
   EXPECT_EQ(first, stage.history().size());
   EXPECT_GT(again, 0u);
+}
+
+TEST(ARejectedClient, has_the_rejection_and_its_retry_in_the_trace) {
+  Stage stage = stage_with({}, "plain-cluster", 5);
+  stage.add_clients(8, {.reads = 0});
+  stage.run_for(100ms);
+  stage.stop_clients();
+  stage.run_for(1s);
+  std::map<std::uint64_t, std::string> rejections;  // by operation, until it is retried
+  std::size_t retries = 0;
+  for (const TraceEvent& event : stage.trace().events) {
+    const auto* response = std::get_if<trace::Returned>(&event.what);
+    if (response && response->outcome == trace::Outcome::refused) {
+      rejections[response->operation] = response->result;
+    }
+    const auto* request = std::get_if<trace::Invoked>(&event.what);
+    if (!request || !request->again) continue;
+    ++retries;
+    const std::string& rejection = rejections.at(request->operation);
+    EXPECT_TRUE(rejection.starts_with("rejected by S")) << rejection;
+    EXPECT_FALSE(rejection.starts_with("rejected by S1")) << rejection;
+    EXPECT_TRUE(rejection.ends_with(": the leader is S1")) << rejection;
+    EXPECT_EQ(request->again, S1);
+    EXPECT_TRUE(request->after_rejection);
+    rejections.erase(request->operation);
+  }
+  EXPECT_GT(retries, 0U);
+  EXPECT_TRUE(rejections.empty());
+  EXPECT_EQ(client_history(stage.trace()).size(), stage.history().size());
 }
 
 TEST(ARequest, arrives_when_its_client_has_given_up_if_the_way_is_that_slow) {
