@@ -42,6 +42,7 @@ inline constexpr KnownMistake known_mistakes[] = {
     {MISTAKE(stale_leader_resets_timer), 2, "Election timer"},
     {MISTAKE(denied_vote_resets_timer), 8, "Election timer"},
     {MISTAKE(candidate_never_retries), 2, "Election timer"},
+    {MISTAKE(deposed_leader_keeps_deadline), 2, "Election timer"},
     {MISTAKE(leader_times_out), 1, "Election timer"},
     {MISTAKE(no_heartbeats), 1, "Heartbeats"},
     {MISTAKE(no_election_restriction), 8, "Election restriction"},

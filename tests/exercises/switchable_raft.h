@@ -40,6 +40,7 @@ enum class Mistake {
   stale_leader_resets_timer,
   denied_vote_resets_timer,
   candidate_never_retries,
+  deposed_leader_keeps_deadline,
   leader_times_out,
   no_heartbeats,
   // The election restriction

@@ -172,10 +172,11 @@ constexpr ObligationText obligation_texts[] = {
      "has granted it a pre-vote. That goes for a candidate too.",
      "Pre-vote"},
     {"Election timer", 1, 2,
-     "A server restarts its election timer when it starts an election, grants a vote, receives "
-     "an AppendEntries from the current leader, or steps down as the leader. When the timer "
-     "expires, it starts an election unless it is the leader. To restart it, set wakeAt to now "
-     "plus a timeout. Each wake uses up that request (in C++, count Tick inputs).",
+     "A server restarts its election timer when it starts an election, grants a vote, or receives "
+     "an AppendEntries from the current leader. A leader that steps down restarts it too, unless "
+     "it has kept that timer running. When the timer expires, a server starts an election unless "
+     "it is the leader. To restart it, set wakeAt to now plus a timeout. Each wake uses up that "
+     "request (in C++, count Tick inputs).",
      "Split votes and randomized timeouts"},
     {"Heartbeats", 1, 2,
      "A leader sends AppendEntries at least once per heartbeat interval. Set wakeAt to now plus "

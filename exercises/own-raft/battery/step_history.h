@@ -84,6 +84,7 @@ struct StepHistory {
   std::uint64_t timer_ticks = 0;  ///< since the election or heartbeat timer had to restart
   bool timer_restarted = false;   ///< false if that event only allowed a restart
   bool stepped_down = false;      ///< that event was the end of its leadership
+  unsigned early_elections = 0;   ///< in a row, each right after it stepped down
 
   std::uint64_t now = 0;
   std::uint64_t step = 0;

@@ -74,6 +74,25 @@ void check_expiry(const Step& step) {
   if (campaigns || first_poll) check_randomness(step, waited);
 }
 
+// A leader need not restart its timer in the step that deposes it. It may count from its last
+// heartbeat, like the plain Raft. Or its timer may keep running while it leads, and so expire soon
+// afterwards by chance, but not three times in a row.
+void check_deposed_leader(const Step& step) {
+  if (!step.history.stepped_down || !step.input_is<Tick>()) return;
+  const std::uint64_t waited = step.history.timer_ticks;
+  const std::uint64_t heartbeat = step.setup.timing.heartbeat_interval;
+  if (waited + heartbeat * 3 / 2 >= step.setup.timing.election_timeout_min) {
+    step.history.early_elections = 0;
+    return;
+  }
+  if (!step.started_election() && !step.sent<RequestPreVote>()) return;
+  if (++step.history.early_elections < 3) return;
+  step.fault(Obligation::election_timer, [&] {
+    return "Its timer expired only " + ms_text(waited) +
+           " after it stepped down as the leader. It also expired early the last two times.";
+  });
+}
+
 void record_restart(const Step& step) {
   const auto* vote = step.sent<RequestVoteReply>();
   const auto* pre_vote = step.sent<RequestPreVoteReply>();
@@ -162,6 +181,7 @@ void check_timers(const Step& step) {
   const bool tick = step.input_is<Tick>();
   if (tick) ++step.history.timer_ticks;
   check_expiry(step);
+  check_deposed_leader(step);
   check_removal(step);
   record_restart(step);
   if (!tick) return;

@@ -93,7 +93,7 @@ void SwitchableServer::observe_term(Term seen) {
 }
 
 void SwitchableServer::become_follower() {
-  if (leads()) reset_timer();
+  if (leads() && !bug(deposed_leader_keeps_deadline)) reset_timer();
   state_.role = RoleName::follower;
   state_.leader.reset();
   pre_votes_.reset();
