@@ -52,6 +52,21 @@ export function gridColumns(logs, room, pinned) {
   return placed([...columns.values()].sort((a, b) => a.index - b.index));
 }
 
+/** The narrowest column that has room for a term or an index of two digits, with its gap. */
+export const minPitch = 16;
+
+/**
+ * A narrow column for every index, which shows only terms.
+ * @param {number} last the highest index
+ * @param {number} room
+ * @returns {Column[]}
+ */
+export function narrowColumns(last, room) {
+  const pitch = room / last;
+  return Array.from({ length: last }, (_, i) =>
+    ({ index: i + 1, x: i * pitch, width: pitch - 1, text: termText }));
+}
+
 /**
  * Fills the rest of the room with empty columns, to show where the next entries will go.
  * @param {Column[]} columns
@@ -61,6 +76,7 @@ export function gridColumns(logs, room, pinned) {
 export function withEmptyColumns(columns, room) {
   const { index = 0, x = 0, width = -gap } = columns.at(-1) ?? {};
   const length = Math.floor((room - x - width) / (emptyWidth + gap));
+  if (length <= 0) return columns;
   const empty = (_, i) => ({ index: index + i + 1, x: 0, width: emptyWidth, text: fullText });
   return placed([...columns, ...Array.from({ length }, empty)]);
 }

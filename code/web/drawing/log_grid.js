@@ -3,7 +3,7 @@
  * server and a column for each index. The ring (ring.js) draws it beside or below the servers.
  */
 
-import { gridColumns, withEmptyColumns } from './grid_columns.js';
+import { gridColumns, minPitch, narrowColumns, withEmptyColumns } from './grid_columns.js';
 import { termClass } from './palette.js';
 import { Strip } from './strip.js';
 import { Keyed, make, say, set } from './svg.js';
@@ -14,6 +14,7 @@ const rowHeight = 26; // before scaling
 const roleWidth = 58;
 const minRoomForRoles = 520;
 const minWidthForWord = 44; // of the first column, to write "index 1" above it
+const minScale = 0.8;
 
 export class LogGrid {
   /** @param {Element} group an empty SVG g element */
@@ -28,16 +29,14 @@ export class LogGrid {
    * @param {any[]} servers as in model.js
    * @param {Rack | null} rack where to draw; null hides the grid
    * @param {any} leader the server whose next and match indexes are marked, or null
-   * @param {{ selected?: any, logs?: boolean, conflict?: any, marksCompared?: boolean }} view as in
-   *   ring.js
+   * @param {{ selected?: any, logs?: boolean, conflict?: any, marksCompared?: boolean,
+   *   wholeLogs?: boolean }} view as in ring.js
    */
-  draw(servers, rack, leader, { selected, logs: mayGrow, conflict, marksCompared }) {
+  draw(servers, rack, leader, { selected, logs: mayGrow, conflict, marksCompared, wholeLogs }) {
     set(this.group, { display: rack ? null : 'none' });
     if (!rack) return;
-    const scale = Math.max(rack.pitch / (rowHeight + 4), 1);
-    const indent = rack.room >= minRoomForRoles ? roleWidth : 0;
-    const room = rack.room / scale - indent;
-    const used = this.#columns(servers.map(({ log }) => log), room, conflict?.index);
+    const logs = servers.map(({ log }) => log);
+    const { scale, indent, room, used } = this.#layout(logs, rack, conflict?.index, wholeLogs);
     const columns = mayGrow ? withEmptyColumns(used, room) : used;
     const x = rack.x + indent * scale;
     set(this.group, { transform: `translate(${x} ${rack.top}) scale(${scale})` });
@@ -58,9 +57,24 @@ export class LogGrid {
         match: server.up ? progress?.match : 0,
         next: progress?.next ?? null,
         chosen: selected?.kind === 'entry' ? selected : null,
+        snapshot: server.snapshot,
         conflict,
       });
     });
+  }
+
+  #layout(logs, rack, pinned, wholeLogs) {
+    const scale = Math.max(rack.pitch / (rowHeight + 4), 1);
+    const indent = rack.room >= minRoomForRoles ? roleWidth : 0;
+    const room = rack.room / scale - indent;
+    const used = this.#columns(logs, room, pinned);
+    const last = Math.max(0, ...logs.map((log) => log.length));
+    const smaller = Math.min(scale, rack.room / (last * minPitch));
+    if (!wholeLogs || used.length >= last || smaller < minScale) {
+      return { scale, indent, room, used };
+    }
+    const whole = rack.room / smaller;
+    return { scale: smaller, indent: 0, room: whole, used: narrowColumns(last, whole) };
   }
 
   // Logs are immutable, and most frames change none of them.

@@ -17,6 +17,7 @@
  *     lit       { servers: Set of names, messages: Set of numbers }: what is emphasised
  *     selected  { kind, ... } as given to `pick`, or null
  *     marksCompared  whether to frame the entry that a follower's consistency check compares
+ *     wholeLogs whether the grid shows every index, in narrow columns, rather than leave some out
  * `pick` hears { kind: 'server', name }, { kind: 'message', id } or
  * { kind: 'entry', server, index }; null makes it a picture, in which nothing is a button. `inRows`
  * always draws the logs as a grid, beside or below the ring. If the svg has the CSS property

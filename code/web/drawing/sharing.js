@@ -9,8 +9,9 @@ import { h } from './html.js';
 const pageAddress = () =>
   document.querySelector('link[rel=canonical]')?.href ?? location.href.split('#')[0];
 
-/** Opens the dialog. `fragmentWith(question)` is the end of the address, from its # on. */
-export function share(fragmentWith) {
+/** Opens the dialog. `fragmentWith(question)` is the end of the address, from its # on. A `warning`
+ * is shown above it. */
+export function share(fragmentWith, warning = '') {
   const write = () => {
     address.value = pageAddress() + fragmentWith(question.value.trim());
     said.textContent = '';
@@ -40,6 +41,7 @@ export function share(fragmentWith) {
     h(
       'form',
       { submit: copy },
+      warning ? h('p', { role: 'alert' }, warning) : null,
       h('label', {}, 'A question (optional)', question),
       h('label', {}, 'Link to this moment', address),
       h('p', {}, h('button', {}, 'Copy'), close, said),

@@ -79,6 +79,9 @@ export class Strip {
   constructor(group) {
     this.group = group;
     const layer = () => group.appendChild(make('g'));
+    this.snapshot = new Keyed(layer(), () =>
+      make('rect', { class: 'snapshot', x: -2.5, y: -1.5, height: cellHeight + 4, rx: 4 }),
+    );
     this.holes = new Keyed(layer(), () =>
       make('rect', { class: 'hole', height: cellHeight - 1, y: 1 }),
     );
@@ -116,7 +119,7 @@ export class Strip {
    * `next`: the place that the leader would send next, or null; `match`: up to where a line says
    * that the leader knows the log to be the same; `above`: whether the marks stand above; `chosen`:
    * the entry that is emphasised, { index, term }; `conflict`: as in conflict.js; `compared`: the
-   * index of the consistency check. */
+   * index of the consistency check; `snapshot`: the last index of a snapshot to draw a box for. */
   draw(server, columns, marks = {}) {
     const { holders = new Map(), next = null, match = 0, above = false, chosen = null } = marks;
     const isChosen = ({ index, term }) => chosen?.index === index && chosen.term === term;
@@ -141,6 +144,11 @@ export class Strip {
         say(title, cellTitle(server, column.index));
       },
     );
+    // The library keeps entries that a snapshot covers, so a shorter log would not show it.
+    const covered = columns.filter(({ index }) => index <= marks.snapshot);
+    this.snapshot.show(covered.slice(-1), () => 'box', (box) => {
+      set(box, { width: end(covered) + 4.5 });
+    });
     this.#conflict(server, columns, marks.conflict);
     this.compared.show(
       columns.filter(({ index }) => index === marks.compared),

@@ -43,6 +43,10 @@ const signsAndWords = [
     "under a follower's log: the entries known to match the leader's (match index)",
   ],
   [
+    '<rect x="-18" y="-10" width="36" height="20" rx="4" fill="var(--faint)" stroke="var(--ink)"/>',
+    "around the start of a row of entries: the part that the server's snapshot covers",
+  ],
+  [
     '<path d="M-5 -4L5 -4L0 4Z" fill="var(--soft)"/>',
     "above a follower's log: the next entry that the leader will send (next index)",
   ],
