@@ -183,6 +183,7 @@ struct Failure {
   int chapter = 0;  // with the heading, the section to reread
   std::string heading = {};
   std::string choice = {};  // the book's, if another design could fail the test too
+  std::string hint = {};    // lines that follow the report
 
   explicit operator bool() const { return test != nullptr; }
   bool names_a_choice() const { return !choice.empty(); }

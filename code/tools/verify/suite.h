@@ -55,15 +55,27 @@ inline Failure first_other_choice() {
   return {};
 }
 
-// A difference from the book's design counts as a choice only if no run shows that it does harm.
+// The first failure of a test of single steps that no other design explains.
+inline Failure first_mistake() {
+  for (const Test& test : all_tests) {
+    if (test.kind != Kind::direct && test.kind != Kind::unit) continue;
+    Failure failure = run_test(test);
+    if (failure && !failure.names_a_choice()) return failure;
+  }
+  return {};
+}
+
+// A difference from the book's design counts as a choice only if no test shows that it does harm.
+// The tests of single steps cannot judge a choice on which they rely.
 inline Failure harm_or_choice(const Failure& difference) {
   for (const Test& test : all_tests) {
     if (test.kind == Kind::assumption && run_test(test).names_a_choice()) return difference;
   }
-  Failure harm = first_failure(Kind::random);
+  Failure harm = is_choice(difference.test->kind) ? Failure{} : first_mistake();
+  if (!harm) harm = first_failure(Kind::random);
   if (!harm) return difference;
   const std::string hint = "Your program departs from the book here, which may be the cause:\n";
-  harm.report += report_line("  Hint:     ", hint + difference.choice);
+  harm.hint = report_line("  Hint:     ", hint + difference.choice);
   return harm;
 }
 
@@ -130,7 +142,9 @@ inline Failure failure_of_the_current_chapter() {
 }
 
 inline void print_report(Failure failure) {
+  const std::string hint = failure.hint;
   if (is_quick_to_repeat(failure)) add_facts(failure);
+  failure.report += hint;
   const bool is_earlier = failure.chapter < CHAPTER || failure.heading.empty();
   std::string notes = is_earlier ? explain_earlier_failure(failure) : "";
   if (failure.chapter < CHAPTER && failure.test->kind == Kind::direct &&

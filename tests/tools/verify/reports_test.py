@@ -140,6 +140,12 @@ class Reports(unittest.TestCase):
                                     'Reread: +"Removing the leader" in .*/05-membership/')
         self.assertNotIn("Another design", output)
 
+    def test_a_difference_that_fails_an_earlier_chapters_test_is_not_called_a_choice(self):
+        self.write(5, "raft.h", "next_index[follower] <= match + 1", "next_index[follower] <= 1")
+        output = self.expect_report(5, "FAILED: late rejections do not stop replication",
+                                    "Hint: .*\n +The leader does not repair a follower")
+        self.assertNotIn("Another design", output)
+
     def test_a_missing_typed_file(self):
         self.expect_report(2, "raft.h is missing", 'Reread: +"Messages" in .*/02-election/')
 
