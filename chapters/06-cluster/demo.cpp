@@ -178,7 +178,7 @@ void stale_read(Scene& scene) {
                      .outcome = OperationOutcome::ok,
                      .result = owner});
   show_wrong_history(scene, stage, history,
-                     "3. A leader that has been replaced answers a read from its own copy",
+                     "3. Suppose that a deposed leader answered a read from its own copy",
                      "a stale read", "the read began after the booking's ok");
 }
 
