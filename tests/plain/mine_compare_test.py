@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """./learn compare, as a reader reaches it: by the last line of a failing ./learn verify."""
 
+import re
 import shlex
 import shutil
 import unittest
@@ -58,19 +59,19 @@ class Compare(ReaderTest):
             "if (highest > commit_index and log[highest].term == current_term and\n"
             "            (current_term == 1 or not configuration().is_joint())) {")
         self.assertRegex(self.first_difference(10),
-                         f"Your advance_commit_index did not .* was false: {place} ")
+                         f"In your advance_commit_index, this condition was false.*: {place} ")
 
     def test_an_omission_is_blamed_on_the_helper_that_does_the_rest_of_the_work(self):
         self.plant_in_own_words("leader = sender;\n        reset_election_timer();",
                                 "leader = sender;")
-        self.assertIn("Your acknowledgeLeader did not call reset_election_timer (the book's "
-                      "handle_append_entries did)", self.first_difference(10))
+        self.assertIn("Like the book's handle_append_entries, your acknowledgeLeader wrote leader. "
+                      "But it did not call reset_election_timer", self.first_difference(10))
 
     def test_an_omission_is_blamed_on_its_own_step_although_it_does_harm_later(self):
         self.plant_in_own_words("        pending_change = {};\n        transfer_ticks_left",
                                 "        transfer_ticks_left")
         self.assertRegex(self.first_difference(10),
-                         "a leader in term.*Your dropLeaderState did not write pending_change")
+                         "a leader in term.*your dropLeaderState .* did not write pending_change")
 
     def test_a_helper_that_does_one_part_of_the_work_is_not_blamed(self) -> None:
         self.plant_in_own_words(
@@ -78,7 +79,8 @@ class Compare(ReaderTest):
             "        advance_commit_index();",
             "store(newEntry);\n        replicate();\n    }\n\n"
             "    void store(const Entry& entry) {\n        log.push_back(entry);")
-        self.assertIn("Your append did not call advance_commit_index", self.first_difference(10))
+        self.assertRegex(self.first_difference(10),
+                         r"your append wrote log \(in push_back\). But it did not write commit_i")
 
     def test_a_snapshots_configuration_is_compared_but_not_the_command_of_its_entry(self) -> None:
         self.plant_in_own_words("= configurationAsOf(last_applied);", "= configuration();")
@@ -93,8 +95,57 @@ class Compare(ReaderTest):
 
     def test_a_missing_check_is_shown_in_the_books_code(self) -> None:
         self.plant_in_own_words("isLeader() and has_committed_in_term() and", "isLeader() and")
-        self.assertIn("The book's can_read went no further than this line: "
+        self.assertIn("The book's can_read returned early, because of this line: "
                       "if (!has_committed_in_term()) return false;", self.first_difference(10))
+
+    def test_a_condition_is_found_although_the_same_tick_sends_heartbeats(self) -> None:
+        place = self.plant_in_own_words(
+            "if (not is_quorum(heardFrom)) {",
+            "if (not is_majority(heardFrom, configuration().voters) and\n"
+            "            not is_majority(heardFrom, configuration().old_voters)) {")
+        self.assertIn("In your check_quorum, this condition was false. If it is made true, the "
+                      f"difference in role disappears: {place} ", self.first_difference(10))
+
+    def test_a_function_is_found_by_its_work_and_not_by_its_name(self) -> None:
+        self.plant_in_own_words("        confirmed_round.clear();\n", "")
+        header = self.folder / "raft.h"
+        swapped = {"become_leader": "become_follower", "become_follower": "become_leader"}
+        header.write_text(re.sub("become_(leader|follower)", lambda name: swapped[name[0]],
+                                 header.read_text(encoding="utf-8")), encoding="utf-8")
+        self.assertRegex(self.first_difference(10), "Like the book's become_leader, your "
+                         r"become_follower wrote \w+. But it did not write confirmed_round")
+
+    def test_a_function_that_did_nothing_is_known_from_another_step(self) -> None:
+        self.plant_in_own_words("send(incoming.from, AppendEntriesReply{false, 0, last_index()});",
+                                "")
+        self.assertRegex(self.first_difference(10), "In another step, your reject_stale sent .*"
+                         "In this one, it did not send AppendEntriesReply")
+
+    def test_without_evidence_the_report_says_so(self) -> None:
+        self.plant_in_own_words("start_election(true);", "")
+        self.assertRegex(self.first_difference(10),
+                         r"cannot tell which .*: raft.h:\d+ void handleTimeoutNow")
+
+    def test_a_handler_that_calls_the_wrong_function(self) -> None:
+        place = self.plant_in_own_words("start_election(true);", "start_pre_vote();")
+        self.assertIn(f"Your handleTimeoutNow called start_pre_vote here: {place} ",
+                      self.first_difference(10))
+
+    def test_a_wrong_write_is_not_called_a_missing_one(self) -> None:
+        self.plant_in_own_words("                log.resize(position);\n", "")
+        report = self.first_difference(10)
+        self.assertIn("your merge wrote log (in push_back). But log ended up with another", report)
+        self.assertNotIn("did not write log", report)
+
+    def test_a_missing_return_is_blamed_on_the_function_that_went_on(self) -> None:
+        self.plant_in_own_words("            reject_stale(incoming);\n            return;\n", "")
+        self.assertIn("The book's receive returned early", self.first_difference(10))
+
+    def test_a_negated_condition_may_crash_or_loop(self) -> None:
+        self.plant_in_own_words("        confirmed_round.clear();\n",
+                                "        if (role != Role::leader) std::abort();\n"
+                                "        if (role != Role::leader) for (volatile int i = 1; i;) {}\n")
+        self.assertRegex(self.first_difference(10), "your become_leader .* write confirmed_round")
 
 
 if __name__ == "__main__":

@@ -2,6 +2,7 @@
 """--mine's comparison with the book's program, and its report of a stall."""
 
 import re
+import shlex
 import shutil
 import unittest
 
@@ -115,6 +116,33 @@ class Difference(MineTest):
         self.assertRegex(report, "yours: sends AppendEntries.*assumes the book's choice")
         self.assertNotIn("break safety", report)
 
+    def test_a_restart_that_forgets_the_configuration(self) -> None:
+        self.copy(5)
+        place = self.edit("log = saved.log;",
+                          "for (Index i = 1; i < saved.log.size(); ++i) "
+                          "log.push_back({saved.log[i].term, saved.log[i].command});")
+        report = self.mine("campaign", "--seeds", "20", "--jobs", "1", status=1)
+        self.assertRegex(report, rf"(?s)S\d restarts.*{place} ")
+
+    def test_a_restart_that_forgets_the_first_configuration(self) -> None:
+        self.copy(5)
+        self.edit("log = saved.log;", "log = saved.log; log[0].configuration.reset();")
+        report = self.mine("campaign", "--seeds", "20", "--jobs", "1", status=1)
+        self.assertRegex(report, r"S\d (re)?starts\n.*constructor and restore")
+
+    def test_a_restart_that_leaves_a_cached_configuration_out_of_date(self) -> None:
+        self.copy(5)
+        latest = "*log[configuration_index(last_index())].configuration"
+        self.edit(f"return {latest};", "return members;")
+        self.edit("struct Server {", "struct Server {\n  Configuration members;")
+        for change in ("std::move(cluster)};", "log.push_back(std::move(entry));",
+                       "log.push_back(entry);"):
+            self.edit(change, f"{change} members = {latest};")
+        report = self.mine("campaign", "--seeds", "20", "--jobs", "1", status=1)
+        (command,) = re.findall(r"earlier difference.*:\n.*?learn (.*)", report)
+        report = " ".join(self.learn(*shlex.split(command), status=1).split())
+        self.assertRegex(report, "restarts.*Your restore changed the configuration.*break safety")
+
 
 class OwnWords(MineTest):
     """Chapter 10's raft.h with other helpers, another heartbeat timer and another back-off."""
@@ -139,17 +167,17 @@ class OwnWords(MineTest):
         place = self.plant("if (not is_quorum(heardFrom)) {",
                            "if (not is_quorum(heardFrom)) { voted_for = {};")
         self.assertRegex(self.first_report("demo", "10", "--trace", "run.jsonl"),
-                         f"voted_for = none.*This line wrote voted_for: {place} .*break safety")
+                         f"voted_for = none.*wrote voted_for here: {place} .*break safety")
 
     def test_the_condition_that_allowed_a_write(self) -> None:
         place = self.plant("if (not isLeader() or is_transferring()) {", "if (not isLeader()) {")
         self.assertRegex(self.first_report("run", "hand-over"),
-                         f"receives a command.*condition was false: {place} ")
+                         f"receives a command.*In your propose, this condition was false.*: {place} ")
 
     def test_the_call_of_the_wrong_function(self) -> None:
         place = self.plant("start_election(true);", "start_pre_vote();")
         self.assertRegex(self.first_report("run", "hand-over"),
-                         f"receives TimeoutNow.*book's program called start_election: {place} ")
+                         f"receives TimeoutNow.*called start_pre_vote here: {place} ")
 
 
 if __name__ == "__main__":

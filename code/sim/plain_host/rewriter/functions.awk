@@ -83,6 +83,7 @@ function mark_functions(    i) {
   table = (ENVIRON["RULES"] == "" ? "marks_of_" : "readers_marks_of_") ENVIRON["NAME"]
   gsub(/[^A-Za-z0-9]/, "_", table)
   print "#ifndef " toupper(table) "\n#define " toupper(table) "\n#include \"analysis/trace/marks.h\""
+  if (locates_crashes()) print "#include \"sim/plain_host/condition_hook.h\""
   print "namespace " table " {\nusing enum ::raft::marks::SiteKind;"
   for (i = 1; i <= tokens; i++) i = declaration(i)
   print "}\n#endif"

@@ -99,8 +99,20 @@ function substatement(start, mark, ending,    last) {
   return last
 }
 
+# Lets a comparison negate the condition in these parentheses, unless it may declare a variable.
+function hook_condition(parenthesis,    i) {
+  for (i = parenthesis + 1; i < partner[parenthesis]; i++) {
+    if (token[i] == ";" || token[i] == "{" || (token[i] in macro_text)) return
+    if (token[i] == "=" && token[i - 1] !~ /^[=!<>]$/ && token[i + 1] != "=") return
+    if (i in partner) i = partner[i]
+  }
+  after[parenthesis] = after[parenthesis] "::raft::plain_host::hooked_condition(static_cast<bool>("
+  before[i] = before[i] "))"
+}
+
 function if_statement(start, mark,    i, taken) {
   i = header(start, start + 1 + (token[start + 1] == "constexpr"), mark)
+  if (locates_crashes() && token[start + 1] == "(") hook_condition(start + 1)
   taken = new_mark()
   add_site("branch", start, start, taken)
   i = substatement(i + 1, taken, "")

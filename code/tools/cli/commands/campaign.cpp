@@ -213,8 +213,12 @@ std::string save_crashed_run(const CampaignOptions& options, const NodeType& nod
       run.failure
           ? fmt::format("That was while shrinking another failure: {}.\n", run.failure->what)
           : "";
-  return fmt::format("{}The scenario of seed {} is saved in {}. For a replay:\n  {}{} --trace {}\n",
-                     shrinking, run.seed, file, as_typed("raft run " + shell_word(file)),
+  const char* purpose = can_compare(node)
+                            ? "The cause may be in an earlier step.\nFor a replay, and any earlier "
+                              "difference from the book's program"
+                            : "For a replay";
+  return fmt::format("{}The scenario of seed {} is saved in {}. {}:\n  {}{} --trace {}\n",
+                     shrinking, run.seed, file, purpose, as_typed("raft run " + shell_word(file)),
                      options_of(node),
                      shell_word(std::filesystem::path(file).replace_extension(".html").string()));
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <utility>
 
@@ -70,12 +71,18 @@ NamedLine named_line(const marks::Function& function, unsigned number, std::stri
 }
 
 std::vector<NamedLine> changed_lines(const CodePath& yours, const CodePath& books,
-                                     const ProgramSource& book) {
+                                     const Sources& sources) {
+  std::set<std::string> files;
+  for (const CodePath::Call& call : yours.calls) files.emplace(call.function->path);
+  for (const std::string& file : files) {
+    const bool is_books = file.starts_with("code/plain/");  // around a later chapter's raft.h
+    if (!is_books && !sources.yours.is_near_copy(file, sources.books)) return {};
+  }
   const CodeListing books_listing = list_code(books);
   std::vector<NamedLine> lines;
   for (const ListedFunction& function : list_code(yours)) {
     const marks::Function& source = *function.source;
-    for (const Hunk& hunk : hunks_of(source, book)) {
+    for (const Hunk& hunk : hunks_of(source, sources.books)) {
       Hunk ran = hunk;
       std::erase_if(ran.yours, [&](unsigned number) { return !has_run(function, number); });
       if (!ran.yours.empty()) {

@@ -15,8 +15,8 @@ namespace raft::mine {
 NamedLine named_line(const marks::Function& function, unsigned number, std::string reason);
 
 /// The reader's lines that ran in a step and differ, and the places where only the book's program
-/// ran a statement.
+/// ran a statement. Empty if the step ran code that is in the reader's own words.
 std::vector<NamedLine> changed_lines(const CodePath& yours, const CodePath& books,
-                                     const ProgramSource& book);
+                                     const Sources& sources);
 
 }  // namespace raft::mine

@@ -169,14 +169,16 @@ class ServerComparison {
       if (is_start(input) && !yours.state.has(name)) found.not_copied.emplace(name);
     }
     found.groups.observe(now.server.value, yours, is_start(input));
-    auto differences = compare_step({input, timing_, state, yours, books});
+    const ComparedStep compared{input, timing_, state, yours, books};
+    auto differences = compare_step(compared);
+    found.agreeing.add(compared, differences, before, books_before);
     if (differences.empty()) return;
     const Trace& trace = *now.trace;
     const std::size_t last = position_in(trace, now.server);
     const auto step = std::make_shared<DifferingStep>(
         DifferingStep{now.server, now.now, is_idle ? trace.steps.size() : last, trace.events.size(),
                       is_idle, cause_of(input, *trace.steps[last]), input, before,
-                      std::move(books_before), std::move(differences)});
+                      std::move(books_before), std::move(differences), timing_});
     if (const auto* proposal = input_as<Propose>(input)) {
       step->commands.assign(proposal->commands.begin(), proposal->commands.end());
       step->input = Input{Propose{step->commands, proposal->ticket}};

@@ -1,7 +1,6 @@
 #include "tools/cli/mine/counterpart.h"
 
 #include <algorithm>
-#include <cstddef>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -10,200 +9,170 @@
 namespace raft::mine {
 namespace {
 
-// A line of the book's that makes the next call of a chain, or else the write.
-struct Frame {
-  const ListedFunction* function;
-  std::size_t line = 0;
-};
-using CallChain = std::vector<Frame>;  // from the outermost on
-
-bool is_untaken(const ListedLine& line) {
-  return line.label.ends_with("no") && !line.label.contains("yes");
-}
-
-bool ran_and_produced(const ListedLine& line, std::string_view name) {
-  return line.state == LineState::ran && !is_untaken(line) && line.text.contains(name) &&
-         produces(tokenize_source(line.text, 1), name);
-}
-
-bool ran_writer(const ListedFunction& function, std::string_view name) {
-  return function.source->name != name &&
-         std::ranges::any_of(function.lines,
-                             [&](const ListedLine& line) { return ran_and_produced(line, name); });
-}
-
-// ---- The book's way to the value
-
-// Adds the chain of each write that the chain's last function leads to, in the order of the code.
-void add_writes(std::vector<CallChain>& writes, CallChain chain, const CodeListing& books,
-                std::string_view name) {
-  const ListedFunction& function = *chain.back().function;
-  const bool is_recursive = std::ranges::count(chain, &function, &Frame::function) > 1;
-  for (; chain.back().line < function.lines.size(); ++chain.back().line) {
-    const ListedLine& line = function.lines[chain.back().line];
-    for (const ListedFunction& callee : books) {
-      if (is_recursive || &callee == &function || callee.source->name == name) continue;
-      if (!ran_and_produced(line, callee.source->name)) continue;
-      CallChain longer = chain;
-      longer.push_back({&callee});
-      add_writes(writes, std::move(longer), books, name);
-    }
-    if (ran_and_produced(line, name)) writes.push_back(chain);
-  }
-}
-
-std::vector<CallChain> books_writes(const CodeListing& books, std::string_view name) {
-  std::vector<CallChain> writes;
-  for (const ListedFunction& outermost : books) {
-    if (writes.empty()) add_writes(writes, {{&outermost}}, books, name);
-  }
-  return writes;
-}
-
-// For each line of the same paragraph, a variable that it writes or a function that it calls.
-std::set<std::string_view> work_around(const Frame& frame, const CodeListing& books,
-                                       const Sources& sources) {
-  const std::vector<ListedLine>& lines = frame.function->lines;
-  const auto indent = [&](std::size_t i) { return lines[i].text.find_first_not_of(' '); };
-  std::size_t first = frame.line;
-  while (first > 0 && indent(first - 1) == indent(frame.line)) --first;
-  std::vector<std::string_view> names = sources.books.members("Server");
-  for (const ListedFunction& function : books) {
-    if (!function.source->is_lookup) names.emplace_back(function.source->name);
-  }
-  std::set<std::string_view> work;
-  for (std::size_t i = first; i < lines.size() && indent(i) == indent(frame.line); ++i) {
-    const auto part = std::ranges::find_if(
-        names, [&](std::string_view name) { return ran_and_produced(lines[i], name); });
-    if (part != names.end()) work.insert(*part);
-  }
-  return work;
-}
-
-// ---- How far the reader's program came
-
-struct Reached {
-  std::size_t length = 0;                      // of the part of the chain
-  std::set<const marks::Function*> functions;  // the last of that part, and its own helpers
+// An action of the book's function, and the reader's statement that takes the same one.
+struct SharedAction {
+  std::size_t books_line;
+  bool is_direct;  // that line acts itself, and not through a call
+  StatementLog::Effect effect;
 };
 
-Reached follow_chain(const StatementLog& yours, const CallChain& chain, const Sources& sources) {
-  struct Place {
-    std::size_t length = 0;
-    bool has_left = false;  // it is in another of the book's functions
+// The reader's effects on this name, with one for each line that a loop repeats.
+std::vector<StatementLog::Effect> effects_on(const StatementLog& log, std::string_view name) {
+  std::vector<StatementLog::Effect> effects;
+  const auto place = [&](const StatementLog::Effect& effect) {
+    std::vector<unsigned> lines;  // of the statement and its callers
+    for (std::optional<std::size_t> i = effect.statement; i;) {
+      lines.push_back(log.statements[*i].line);
+      i = log.calls[log.statements[*i].call].caller;
+    }
+    return lines;
   };
-  std::vector<Place> places;
-  Reached reached;
-  for (const auto& [function, caller, last] : yours.calls) {
-    Place place = caller ? places[yours.statements[*caller].call] : Place{};
-    if (!caller || function != &yours.function_of(*caller)) {  // or else it is a lambda
-      const std::string_view name = function->name;
-      std::size_t next = place.length;
-      while (next < chain.size() && chain[next].function->source->name != name) ++next;
-      if (next < chain.size()) {
-        place = {next + 1, false};
-      } else if (caller && !sources.books.functions(name).empty()) {
-        place.has_left = true;
-      }
-    }
-    places.push_back(place);
-    if (place.length > reached.length) reached = {place.length, {}};
-    if (place.length == reached.length && !place.has_left) reached.functions.insert(function);
+  for (const StatementLog::Effect& effect : log.effects) {
+    if (effect.name != name) continue;
+    if (effects.empty() || place(effects.back()) != place(effect)) effects.push_back(effect);
   }
-  return reached;
+  return effects;
 }
 
-// ---- Choosing between that function and its helpers
-
-// The same as produces(), also through the functions that it calls.
-bool leads_to(const SourceTokens& tokens, std::string_view name, const ProgramSource& source,
-              int depth) {
-  if (produces(tokens, name)) return true;
-  for (std::size_t i = 0; depth > 0 && i + 1 < tokens.size(); ++i) {
-    if (!is_name(tokens[i]) || tokens[i + 1].text != "(") continue;
-    if (tokens[i].text == "if" || tokens[i].text == "for" || tokens[i].text == "while") continue;
-    for (const FunctionBody& callee : source.functions(tokens[i].text)) {
-      for (const SourceStatement& statement : callee.statements) {
-        if (leads_to(statement.tokens, name, source, depth - 1)) return true;
-      }
-    }
-  }
-  return false;
-}
-
-// The first line that did not run, and would have produced the value.
-std::optional<unsigned> skipped_writer(const ListedFunction& function, std::string_view name,
-                                       const ProgramSource& source, int depth) {
-  unsigned number = function.source->line;
-  for (const ListedLine& line : function.lines) {
-    const bool is_skipped = line.state == LineState::skipped || is_untaken(line);
-    if (is_skipped && leads_to(tokenize_source(line.text, number), name, source, depth)) {
-      return number;
-    }
-    ++number;
-  }
-  return std::nullopt;
-}
-
-// The share of names that two functions have in common, from 0 to 1.
-double similarity(const marks::Function& one, const marks::Function& other) {
-  const auto names_in = [](const marks::Function& function) {
-    std::set<std::string_view> names;
-    for (const SourceToken& token : tokens_of(function)) {
-      if (is_name(token)) names.insert(token.text);
-    }
-    return names;
+// A step can write a variable in several places. Those pair up in order if both programs have as
+// many, and otherwise only the last ones do. But if the reader's has fewer, any may be missing.
+void add_shared_actions(std::vector<SharedAction>& shared, const StatementLog& yours,
+                        const CodeListing& books, const ListedFunction* function,
+                        std::string_view name) {
+  const std::vector<StatementLog::Effect> effects = effects_on(yours, name);
+  const std::vector<CallChain> actions = books_actions(books, name);
+  const auto is_inside = [&](const CallChain& chain) {
+    return std::ranges::contains(chain, function, &BookLine::function);
   };
-  std::set<std::string_view> names = names_in(one);
-  std::set<std::string_view> shared = names_in(other);
-  names.merge(shared);  // leaves behind the names that both have
-  return static_cast<double>(shared.size()) / static_cast<double>(names.size());
+  const auto pair_up = [&](const CallChain& chain, const StatementLog::Effect& effect) {
+    const auto rest = std::ranges::find_last(chain, function, &BookLine::function);
+    if (!rest.empty()) shared.push_back({rest.front().line, rest.size() == 1, effect});
+  };
+  const bool are_all_inside = std::ranges::all_of(actions, is_inside);
+  // Correct programs send their messages in any order.
+  const bool is_ambiguous = !are_all_inside || effects.size() > actions.size();
+  if (actions.empty() || (is_message_name(name) && is_ambiguous)) return;
+  if (actions.size() == effects.size()) {
+    for (std::size_t i = 0; i < actions.size(); ++i) pair_up(actions[i], effects[i]);
+  } else if (effects.size() > actions.size() || are_all_inside) {
+    pair_up(actions.back(), effects.back());
+  }
+}
+
+std::vector<SharedAction> shared_actions(const StatementLog& yours, const CodeListing& books,
+                                         const ListedFunction* function,
+                                         std::string_view disputed) {
+  std::set<std::string_view> names;
+  for (const StatementLog::Effect& effect : yours.effects) names.insert(effect.name);
+  // If no other function of the book's has the disputed action, the reader's takes it for this one.
+  const auto is_elsewhere = [&](const CallChain& chain) {
+    return chain.back().function != function;
+  };
+  if (names.contains(disputed) &&
+      std::ranges::any_of(books_actions(books, disputed), is_elsewhere)) {
+    names.erase(disputed);
+  }
+  std::vector<SharedAction> shared;
+  for (const std::string_view name : names) {
+    add_shared_actions(shared, yours, books, function, name);
+  }
+  return shared;
+}
+
+std::size_t call_with_all(const StatementLog& yours, const std::vector<SharedAction>& shared) {
+  std::size_t call = yours.owner_of(yours.past_wrappers(shared.front().effect.statement));
+  for (const SharedAction& action : shared) {
+    call = yours.common_call(call, yours.past_wrappers(action.effect.statement));
+  }
+  // If all of that work is behind one of the book's calls, we have found the callee's counterpart.
+  const bool is_one_call = std::ranges::all_of(shared, [&](const SharedAction& action) {
+    return !action.is_direct && action.books_line == shared.front().books_line;
+  });
+  const std::optional<std::size_t> caller = yours.calls[call].caller;
+  return is_one_call && caller && !yours.dispatches(*caller) ? yours.owner_of(*caller) : call;
+}
+
+int depth_of(const StatementLog& log, const StatementLog::Effect& effect) {
+  int depth = 0;
+  for (std::optional<std::size_t> i = log.past_wrappers(effect.statement); i; ++depth) {
+    i = log.calls[log.statements[*i].call].caller;
+  }
+  return depth;
+}
+
+// For a line whose neighbors are calls, or did not run.
+std::size_t call_for_paragraph(const StatementLog& yours, const std::vector<SharedAction>& shared,
+                               const BookLine& line) {
+  std::vector<SharedAction> nearby;
+  std::set<std::size_t> lines;
+  for (const SharedAction& action : shared) {
+    if (!line.shares_paragraph(action.books_line)) continue;
+    nearby.push_back(action);
+    lines.insert(action.books_line);
+  }
+  if (lines.size() > 1) return call_with_all(yours, nearby);
+
+  // A function that ends with the work of an earlier paragraph is a helper for that paragraph.
+  const std::size_t call = call_with_all(yours, shared);
+  const auto& [function, caller, last, is_lambda] = yours.calls[call];
+  const bool is_earlier = nearby.empty() && std::ranges::all_of(shared, [&](const auto& action) {
+                            return action.books_line < line.line;
+                          });
+  const bool ends_call = std::ranges::any_of(shared, [&](const SharedAction& action) {
+    return yours.ancestor_in(call, action.effect.statement) == last;
+  });
+  if (!is_earlier || !ends_call || !caller) return call;
+  const std::size_t outer = yours.owner_of(*caller);
+  const bool goes_on = yours.calls[outer].last > caller;
+  return goes_on && yours.calls[outer].caller ? outer : call;
 }
 
 }  // namespace
 
 std::optional<Counterpart> find_counterpart(const StatementLog& yours, const CodeListing& books,
-                                            std::string_view name, const Sources& sources) {
-  const CodeListing listing = list_code(yours.path);
-  if (yours.calls.empty() || books.empty()) return std::nullopt;
-  const std::vector<CallChain> writes = books_writes(books, name);
-  CallChain chain = {{&books.front()}};
-  if (!writes.empty()) {
-    const auto wrote = [&](const ListedFunction& function) { return ran_writer(function, name); };
-    chain = std::ranges::any_of(listing, wrote) ? writes.back() : writes.front();
+                                            const BookLine& line, std::string_view disputed) {
+  const std::vector<SharedAction> shared = shared_actions(yours, books, line.function, disputed);
+  if (shared.empty()) return std::nullopt;
+  const auto is_neighbor = [&](const SharedAction& action) {
+    return action.is_direct && line.shares_paragraph(action.books_line);
+  };
+  const SharedAction& nearest = *std::ranges::min_element(shared, {}, [&](const auto& action) {
+    const auto [first, last] = std::minmax(action.books_line, line.line);
+    return std::tuple(!is_neighbor(action), last - first, -depth_of(yours, action.effect));
+  });
+  const std::size_t outer_call = call_with_all(yours, shared);
+  if (!is_neighbor(nearest)) {
+    const std::size_t call = call_for_paragraph(yours, shared, line);
+    const std::size_t outer = std::min(call, outer_call);
+    const auto is_inside = [&](const SharedAction& action) {
+      return yours.ancestor_in(call, action.effect.statement).has_value();
+    };
+    const SharedAction& evidence =
+        is_inside(nearest) ? nearest : *std::ranges::find_if(shared, is_inside);
+    return Counterpart{call, outer, evidence.effect};
   }
 
-  const Reached reached = follow_chain(yours, chain, sources);
-  std::size_t next = std::max<std::size_t>(reached.length, 1);
-  const marks::Function* missing_call = nullptr;
-  for (; next < chain.size(); ++next) {
-    const marks::Function* function = chain[next].function->source;
-    if (sources.yours.functions(function->name).empty()) continue;
-    missing_call = function;
-    break;
-  }
-  const marks::Function& original = *chain[next - 1].function->source;
-  const std::set<std::string_view> work = work_around(chain[next - 1], books, sources);
+  // A function for the two statements of one block looks like a wrapper once it has lost one.
+  const std::string& name = nearest.effect.name;
+  const bool is_block = line.shares_inner_block(nearest.books_line) && name != "log" &&
+                        name != "respond" && !is_message_name(name);
+  const std::size_t statement = nearest.effect.statement;
+  const std::size_t call = yours.owner_of(is_block ? statement : yours.past_wrappers(statement));
+  return Counterpart{call, outer_call, nearest.effect, /*is_neighbor=*/true};
+}
 
-  const auto skipped_line = [&](const ListedFunction& function, int depth) {
-    const auto call = missing_call != nullptr
-                          ? skipped_writer(function, missing_call->name, sources.yours, depth)
-                          : std::nullopt;
-    return call ? call : skipped_writer(function, name, sources.yours, depth);
-  };
-  // The counterpart is the function that does the rest of the original's work, whatever its name.
-  // But a helper that does a single part only stands in for that statement.
-  const auto likelihood = [&](const ListedFunction& function) {
-    const marks::Function& source = *function.source;
-    const auto is_done = [&](std::string_view part) { return ran_writer(function, part); };
-    const auto own_work = std::ranges::count_if(work, is_done);
-    return std::tuple(reached.functions.contains(&source), skipped_line(function, 0).has_value(),
-                      own_work > 1 ? own_work : 0, std::string_view(source.name) == original.name,
-                      own_work, similarity(source, original));
-  };
-  const ListedFunction& function = *std::ranges::max_element(listing, {}, likelihood);
-  return Counterpart{function.source, &original, missing_call, skipped_line(function, 3),
-                     !writes.empty()};
+std::optional<UsualCounterpart> find_usual_counterpart(const AgreeingSteps& steps,
+                                                       const BookLine& line) {
+  for (const AgreeingStep& step : steps.all()) {
+    const CodeListing books = list_code(log_statements(step.books, step.input).path);
+    const auto function = std::ranges::find(books, line.function->source, &ListedFunction::source);
+    if (function == books.end()) continue;
+    const StatementLog yours = log_statements(step.yours, step.input);
+    if (const auto found = find_counterpart(yours, books, {&*function, line.line})) {
+      return UsualCounterpart{yours.calls[found->call].function, found->shared.name};
+    }
+  }
+  return std::nullopt;
 }
 
 }  // namespace raft::mine

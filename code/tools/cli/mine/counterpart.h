@@ -1,30 +1,40 @@
 #pragma once
 /// @file
-/// If only the book's program produced a value, finds the reader's function that should have.
+/// Finds the reader's function that corresponds to one of the book's. The names of functions play
+/// no part: two correspond if they write the same variables or send the same messages.
 
+#include <cstddef>
 #include <optional>
+#include <string>
 #include <string_view>
 
-#include "analysis/rendering/code_listing.h"
-#include "tools/cli/mine/program_source.h"
+#include "tools/cli/mine/agreeing_steps.h"
+#include "tools/cli/mine/book_code.h"
 #include "tools/cli/mine/statement_log.h"
 
 namespace raft::mine {
 
-/// A function of the reader's, and the one that does its job in the book.
+/// A call of the reader's that does some of the work of one of the book's functions.
 struct Counterpart {
-  const marks::Function* yours;
-  const marks::Function* books;
-  /// The next function on the book's way to the value, if the reader has it but did not call it.
-  const marks::Function* missing_call;
-  std::optional<unsigned> skipped_line;  ///< the reader's line that would have led to the value
-  bool book_wrote;                       ///< false if the book's code for it has no marks
+  std::size_t call;
+  std::size_t outer_call;       ///< the innermost one that has all of the shared work
+  StatementLog::Effect shared;  ///< an action that both take
+  bool is_neighbor = false;     ///< the book takes that action in the same paragraph
 };
 
-/// Follows the reader's calls for as long as they are those that led the book's program to the
-/// value. The result is that function, or a helper of it that the book doesn't have.
-/// @param name  of a variable, a type of message or a function
+/// Goes by one step alone, and prefers the work that is next to `line`.
+/// @param disputed  the variable or the type of message in which the programs differ
 std::optional<Counterpart> find_counterpart(const StatementLog& yours, const CodeListing& books,
-                                            std::string_view name, const Sources& sources);
+                                            const BookLine& line, std::string_view disputed = {});
+
+/// A function of the reader's, and an action that it shares with one of the book's.
+struct UsualCounterpart {
+  const marks::Function* function;
+  std::string shared;
+};
+
+/// Goes by the steps in which both programs agreed.
+std::optional<UsualCounterpart> find_usual_counterpart(const AgreeingSteps& steps,
+                                                       const BookLine& line);
 
 }  // namespace raft::mine

@@ -44,6 +44,9 @@ std::string describe_crashed_step(const RecordedStep& step, const StepScope::Con
       fmt::format("The last step, at {}ms with seed {}:\n  {}\n", milliseconds(context.now),
                   context.trace->header.seed, step_heading(step));
   for (const auto& [name, value] : step.fields) text += fmt::format("    {} = {}\n", name, value);
+  if (step.input == "starts" || step.input == "restarts") {
+    text += "The server had only what its constructor and restore gave it, so check those too.\n";
+  }
   return text;
 }
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "tools/cli/console/reader_program.h"
+#include "tools/cli/mine/agreeing_steps.h"
 #include "tools/cli/mine/step_comparison.h"
 
 namespace raft::mine {
@@ -26,6 +27,7 @@ struct DifferingStep {
   ServerCopy yours;  ///< before the call
   ServerCopy books;
   std::vector<Difference> differences;
+  Timing timing;
   std::vector<Command> commands = {};   ///< those of a proposal, to which `input` only points
   std::size_t instance = server.value;  ///< a test can have several copies of one server
 };
@@ -74,6 +76,7 @@ class DifferenceGroups {
 struct RunDifferences {
   DifferenceGroups groups = {};
   std::set<std::string> not_copied = {};  ///< the book's variables that the reader's server lacks
+  AgreeingSteps agreeing = {};
 };
 
 }  // namespace raft::mine

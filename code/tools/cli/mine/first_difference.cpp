@@ -96,7 +96,7 @@ std::optional<FirstDifference> describe_differences(const RunDifferences& found,
   std::erase_if(groups, [&](const DifferenceGroup& group) {
     return run.failure == FailedRun::Failure::crash && group.concern > Concern::progress;
   });
-  return describe_groups(groups, found.not_copied, sources,
+  return describe_groups(groups, found, sources,
                          [&](const DifferenceGroup& group) { return locate_in_run(group, run); });
 }
 

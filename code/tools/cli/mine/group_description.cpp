@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <set>
+#include <string>
 #include <string_view>
 #include <utility>
 
@@ -49,28 +51,6 @@ std::string added_state_note(const std::vector<NamedLine>& lines, const Sources&
                      fmt::join(used, " or "));
 }
 
-// The true condition after which the rest of a function was skipped, or else null.
-const ListedLine* early_exit(const ListedFunction& function) {
-  const auto last = std::ranges::find_last(function.lines, LineState::ran, &ListedLine::state);
-  const bool skips_rest = std::ranges::contains(last, LineState::skipped, &ListedLine::state);
-  return skips_rest && last.front().label == "yes" ? &last.front() : nullptr;
-}
-
-// No line of the reader's can show a check that their program lacks.
-std::string early_exit_note(const std::vector<NamedLine>& lines, const Difference& difference,
-                            const CodeListing& books) {
-  if (lines.empty() || !(difference.is_decision || difference.is_result)) return "";
-  for (const ListedFunction& function : books) {
-    const ListedLine* line = early_exit(function);
-    if (line == nullptr || function.source->name != lines.front().function) continue;
-    std::string_view code = line->text.substr(0, line->text.find("  //", line->text.find('(')));
-    code = code.substr(0, code.find_last_not_of(' ') + 1).substr(code.find_first_not_of(' '));
-    return fmt::format("The book's {} went no further than this line: {}", function.source->name,
-                       code);
-  }
-  return "";
-}
-
 std::string missing_state_note(std::set<std::string> not_copied, const CodeListing& books) {
   std::erase_if(not_copied, [&](const std::string& name) { return !reads_variable(books, name); });
   if (not_copied.empty()) return "";
@@ -78,18 +58,18 @@ std::string missing_state_note(std::set<std::string> not_copied, const CodeListi
                      fmt::join(not_copied, " or "));
 }
 
-void add_details(FirstDifference& first, const DifferenceGroup& group,
-                 const std::set<std::string>& not_copied, const Sources& sources) {
+void add_details(FirstDifference& first, const DifferenceGroup& group, const RunDifferences& run,
+                 const Sources& sources) {
   const std::vector<const Difference*> shown = shown_differences(group);
   for (const Difference* difference : shown) {
     first.yours.push_back(shortened(readable(difference->yours), max_row_length));
     first.books.push_back(shortened(readable(difference->books), max_row_length));
   }
-  first.lines = responsible_lines(*group.step, shown, sources);
+  const auto [lines, books_line] = responsible_lines(*group.step, shown, run.agreeing, sources);
+  first.lines = lines;
   const CodeListing books = list_code(log_statements(group.step->books, group.step->input).path);
-  for (const std::string& note :
-       {added_state_note(first.lines, sources), missing_state_note(not_copied, books),
-        early_exit_note(first.lines, *group.difference, books)}) {
+  for (const std::string& note : {added_state_note(first.lines, sources),
+                                  missing_state_note(run.not_copied, books), books_line}) {
     if (!note.empty()) first.note += (first.note.empty() ? "" : " ") + note;
   }
 }
@@ -104,12 +84,12 @@ bool repeats(const FirstDifference& added, const FirstDifference& shown) {
 }  // namespace
 
 std::optional<FirstDifference> describe_groups(const std::vector<DifferenceGroup>& groups,
-                                               const std::set<std::string>& not_copied,
-                                               const Sources& sources, const LocateGroup& locate) {
+                                               const RunDifferences& run, const Sources& sources,
+                                               const LocateGroup& locate) {
   std::optional<FirstDifference> best;
   for (const DifferenceGroup& group : groups) {
     FirstDifference added = locate(group);
-    add_details(added, group, not_copied, sources);
+    add_details(added, group, run, sources);
     const auto is_repeated = [&](const FirstDifference& shown) { return repeats(added, shown); };
     if (!best) {
       best = std::move(added);

@@ -4,8 +4,6 @@
 
 #include <functional>
 #include <optional>
-#include <set>
-#include <string>
 #include <vector>
 
 #include "tools/cli/mine/responsible_lines.h"
@@ -16,9 +14,8 @@ namespace raft::mine {
 using LocateGroup = std::function<FirstDifference(const DifferenceGroup& group)>;
 
 /// The first of the groups, with up to two other kinds of difference.
-/// @param not_copied  the book's variables that the reader's server lacks
 std::optional<FirstDifference> describe_groups(const std::vector<DifferenceGroup>& groups,
-                                               const std::set<std::string>& not_copied,
-                                               const Sources& sources, const LocateGroup& locate);
+                                               const RunDifferences& run, const Sources& sources,
+                                               const LocateGroup& locate);
 
 }  // namespace raft::mine

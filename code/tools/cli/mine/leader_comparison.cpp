@@ -106,6 +106,7 @@ class LeaderComparison : VariableComparer {
     const bool is_tick = input_as<Tick>(step_.input) != nullptr;
     compare("round", &State::round, yours_.round < books_.round ? safety : design);
     compare("snapshot_sent", &State::snapshot_sent, design);
+    compare("lost_entries", &State::lost_entries, design);
     if (has_extra_server(yours_.responded, books_.responded, yours_.id)) {
       compare("responded", &State::responded, is_tick ? timer : design);
     } else if (has_extra_server(books_.responded, yours_.responded, yours_.id)) {
@@ -114,6 +115,12 @@ class LeaderComparison : VariableComparer {
     compare("ticks_since_check", &State::ticks_since_check, timer);
     const bool same_transfer = (yours_.transfer_ticks_left > 0) == (books_.transfer_ticks_left > 0);
     compare("transfer_ticks_left", &State::transfer_ticks_left, same_transfer ? timer : progress);
+    if (same_transfer && yours_.transfer_ticks_left > 0) {
+      const auto text = [](const State& state) {
+        return fmt::format("S{}", state.transfer_target);
+      };
+      compare("transfer_target", "transfer_target", text, progress);
+    }
     if (yours_.last_index() != books_.last_index()) return;
     const bool starts_change = yours_.pending_change && !before_.pending_change;
     if (compare("pending_change", "pending_change", change_text, starts_change ? safety : progress))

@@ -30,9 +30,11 @@ readers_library(raft-readers-node node.cpp mine/library_node.h)
 target_compile_options(raft-readers-node PRIVATE -O1) # the fuzzer spends most of its time here
 
 # Compares one step with the book's program, and finds the responsible lines.
-cli_piece(mine-comparison mine/changed_lines.cpp mine/counterpart.cpp
-  mine/database_comparison.cpp mine/difference_groups.cpp mine/function_diff.cpp
-  mine/group_description.cpp mine/leader_comparison.cpp mine/message_comparison.cpp
+cli_piece(mine-comparison mine/agreeing_steps.cpp mine/book_code.cpp mine/changed_lines.cpp
+  mine/counterpart.cpp mine/database_comparison.cpp mine/decisive_condition.cpp
+  mine/difference_groups.cpp mine/explanation.cpp mine/extra_action.cpp mine/function_diff.cpp
+  mine/group_description.cpp mine/leader_comparison.cpp mine/line_list.cpp
+  mine/message_comparison.cpp mine/missing_action.cpp
   mine/program_source.cpp mine/responsible_lines.cpp mine/server_copy.cpp mine/server_state.cpp
   mine/source_statements.cpp mine/statement_log.cpp mine/step_comparison.cpp
   mine/variable_comparison.cpp)

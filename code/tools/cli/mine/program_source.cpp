@@ -4,7 +4,9 @@
 #include <cstddef>
 #include <filesystem>
 #include <iterator>
+#include <set>
 #include <system_error>
+#include <utility>
 
 #include "tools/cli/files/whole_file.h"
 
@@ -19,6 +21,20 @@ std::string read_program_header(const std::filesystem::path& path, int max_forwa
   const std::size_t start = text.find('"', include) + 1;
   const std::string target = text.substr(start, text.find('"', start) - start);
   return read_program_header(path.parent_path() / target, max_forwards - 1);
+}
+
+// Without comments, spacing and braces.
+std::set<std::string> statement_texts(const SourceTokens& tokens) {
+  std::set<std::string> statements;
+  std::string text;
+  for (const SourceToken& token : tokens) {
+    if (token.text == ";") {
+      statements.insert(std::exchange(text, ""));
+    } else if (token.text != "{" && token.text != "}") {
+      text += token.text;
+    }
+  }
+  return statements;
 }
 
 }  // namespace
@@ -47,6 +63,15 @@ std::vector<std::string_view> ProgramSource::members(std::string_view name) cons
     std::ranges::move(find_members(file.tokens, name), std::back_inserter(found));
   }
   return found;
+}
+
+bool ProgramSource::is_near_copy(const std::string& file, const ProgramSource& original) const {
+  if (!files_.contains(file) || !original.files_.contains(file)) return false;
+  const std::set<std::string> ours = statement_texts(files_.at(file).tokens);
+  const std::set<std::string> theirs = statement_texts(original.files_.at(file).tokens);
+  const auto shared =
+      std::ranges::count_if(theirs, [&](const std::string& text) { return ours.contains(text); });
+  return 5 * shared >= 4 * std::ssize(theirs);
 }
 
 }  // namespace raft::mine

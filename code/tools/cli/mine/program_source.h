@@ -23,6 +23,8 @@ class ProgramSource {
   std::vector<FunctionBody> functions(std::string_view name) const;
   /// The data members of the struct with this name.
   std::vector<std::string_view> members(std::string_view name) const;
+  /// Whether this file has most statements of the other program's file with that name.
+  bool is_near_copy(const std::string& file, const ProgramSource& original) const;
 
  private:
   struct File {

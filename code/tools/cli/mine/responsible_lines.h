@@ -2,6 +2,7 @@
 /// @file
 /// Finds the lines of a reader's code that are responsible for a difference.
 
+#include <string>
 #include <vector>
 
 #include "tools/cli/files/diagnosis.h"
@@ -10,12 +11,16 @@
 
 namespace raft::mine {
 
-/// The line that wrote the reader's value, and those that decided on it. If no line wrote it, the
-/// function that would have, or the condition that kept it from doing so. Empty if the code has no
-/// marks. Not thread-safe.
+/// Where the two programs diverge in a step.
+struct ResponsibleLines {
+  std::vector<NamedLine> lines = {};  ///< the likeliest first; empty if the code has no marks
+  std::string books_line = {};        ///< a sentence that ends with a line of the book's, or empty
+};
+
+/// Each line's reason states only what a repeat of the step has shown. Not thread-safe.
 /// @param differences  some of the step's, the most important first
-std::vector<NamedLine> responsible_lines(const DifferingStep& step,
-                                         const std::vector<const Difference*>& differences,
-                                         const Sources& sources);
+ResponsibleLines responsible_lines(const DifferingStep& step,
+                                   const std::vector<const Difference*>& differences,
+                                   const AgreeingSteps& agreeing, const Sources& sources);
 
 }  // namespace raft::mine

@@ -1,6 +1,7 @@
 #include "tools/cli/mine/server_state.h"
 
 #include <algorithm>
+#include <array>
 
 namespace raft::mine {
 
@@ -39,6 +40,34 @@ ServerState::Servers ServerState::followers() const {
 
 bool ServerState::has(std::string_view variable) const {
   return std::ranges::count(variables, variable) > 0;
+}
+
+std::span<const std::string_view> server_variable_names() {
+#define RAFT_NAME(name) #name,
+  static constexpr auto names = std::to_array<std::string_view>(
+      {RAFT_SERVER_VARIABLES(RAFT_NAME) "role", "log", "pending_change"});
+#undef RAFT_NAME
+  return names;
+}
+
+std::vector<std::string_view> changed_variables(const ServerState& before,
+                                                const ServerState& after) {
+  std::vector<std::string_view> names;
+#define RAFT_COMPARE(name) \
+  if (before.name != after.name) names.emplace_back(#name);
+  RAFT_SERVER_VARIABLES(RAFT_COMPARE)
+  RAFT_COMPARE(role)
+  RAFT_COMPARE(pending_change)
+#undef RAFT_COMPARE
+  const bool has_same_start = before.log_start == after.log_start;
+  if (!has_same_start || before.snapshot != after.snapshot || before.log != after.log) {
+    names.emplace_back("log");
+  }
+  if (before.store != after.store) names.emplace_back("values");
+  if (before.sessions != after.sessions) names.emplace_back("table");
+  if (before.responses.size() < after.responses.size()) names.emplace_back("respond");
+  if (before.disk_calls < after.disk_calls) names.emplace_back("write");
+  return names;
 }
 
 }  // namespace raft::mine

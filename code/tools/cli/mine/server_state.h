@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -20,7 +21,7 @@
   X(voters) X(current_term) X(voted_for) X(leader) X(votes) X(ticks) X(election_timeout) \
   X(commit_index) X(last_applied) X(next_index) X(match_index) X(ticks_since_contact)    \
   X(snapshot_sent) X(round) X(confirmed_round) X(poll) X(responded) X(ticks_since_check) \
-  X(transfer_target) X(transfer_ticks_left)
+  X(transfer_target) X(transfer_ticks_left) X(lost_entries)
 // clang-format on
 
 namespace raft::mine {
@@ -33,6 +34,7 @@ struct ServerState {
     Servers voters;
     std::size_t target = 0;
     unsigned ticks_left = 0;
+    friend bool operator==(const PendingChange&, const PendingChange&) = default;
   };
   struct Session {
     std::size_t last_used = 0;
@@ -65,7 +67,7 @@ struct ServerState {
 
   unsigned id = 0;
   RoleName role = RoleName::follower;
-  Servers voters, votes, snapshot_sent, responded;
+  Servers voters, votes, snapshot_sent, responded, lost_entries;
   std::optional<unsigned> voted_for, leader;
   std::size_t current_term = 0, commit_index = 0, last_applied = 0, round = 0;
   unsigned ticks = 0, election_timeout = 0, ticks_since_check = 0;
@@ -89,6 +91,14 @@ struct ServerState {
   std::size_t messages_sent = 0;
   std::size_t disk_calls = 0;
 };
+
+/// The members of Server that a ServerState has.
+std::span<const std::string_view> server_variable_names();
+
+/// Those of them that differ. The rest of a database counts as "values" for the store, "table" for
+/// the sessions, "respond" for a new response and "write" for a new call to the disk.
+std::vector<std::string_view> changed_variables(const ServerState& before,
+                                                const ServerState& after);
 
 /// Copies the log of a `Server` or a `PersistentState`.
 template <class Server>

@@ -47,6 +47,25 @@ bool is_debug_print(const SourceToken& token) {
   return is_one_of(token.text, {"cout", "cerr", "clog", "printf", "fprintf", "puts", "println"});
 }
 
+bool is_assigned_at(const SourceTokens& tokens, std::size_t name) {
+  const auto at = [&](std::size_t i) { return i < tokens.size() ? tokens[i].text : ""; };
+  const auto is_increment = [&](std::size_t i) {
+    return is_one_of(at(i), {"+", "-"}) && at(i + 1) == at(i);
+  };
+  std::size_t i = name + 1;
+  if (at(i) == "[") {
+    while (!is_one_of(at(i++), {"]", ""})) {
+    }
+  }
+  if (at(i) == "." && at(i + 1) == "entries") i += 2;
+  const bool is_assignment =
+      (at(i) == "=" && at(i + 1) != "=") || (is_one_of(at(i), {"+", "-"}) && at(i + 1) == "=");
+  const bool is_change =
+      at(i) == "." && is_one_of(at(i + 1), {"push_back", "emplace_back", "emplace", "pop_back",
+                                            "resize", "insert", "erase", "clear", "reset"});
+  return is_assignment || is_change || is_increment(i) || is_increment(name - 2);
+}
+
 class FunctionParser {
  public:
   FunctionParser(const SourceTokens& tokens, std::size_t start) : tokens_(tokens), at_(start) {}
@@ -161,6 +180,14 @@ SourceTokens tokens_of(const marks::Function& function) {
   return tokenize_source(function.text, function.line);
 }
 
+bool has_parameter(const marks::Function& function, std::string_view name) {
+  const SourceTokens tokens = tokens_of(function);
+  for (std::size_t i = 0; i + 1 < tokens.size() && tokens[i].text != ")"; ++i) {
+    if (tokens[i].text == name && is_one_of(tokens[i + 1].text, {",", ")", "="})) return true;
+  }
+  return false;
+}
+
 bool is_name(const SourceToken& token) {
   return std::isalpha(static_cast<unsigned char>(token.text.front())) != 0;
 }
@@ -191,24 +218,21 @@ bool mentions(const SourceTokens& tokens, std::string_view name) {
 }
 
 bool assigns(const SourceTokens& tokens, std::string_view variable) {
+  for (std::size_t i = 0; i < tokens.size(); ++i) {
+    if (tokens[i].text == variable && is_assigned_at(tokens, i)) return true;
+  }
+  return false;
+}
+
+bool writes_member(const SourceTokens& tokens, std::string_view member) {
   const auto at = [&](std::size_t i) { return i < tokens.size() ? tokens[i].text : ""; };
-  const auto is_increment = [&](std::size_t i) {
-    return is_one_of(at(i), {"+", "-"}) && at(i + 1) == at(i);
-  };
-  for (std::size_t start = 0; start < tokens.size(); ++start) {
-    if (at(start) != variable) continue;
-    std::size_t i = start + 1;
-    if (at(i) == "[") {
-      while (!is_one_of(at(i++), {"]", ""})) {
-      }
-    }
-    if (at(i) == "." && at(i + 1) == "entries") i += 2;
-    const bool is_assignment =
-        (at(i) == "=" && at(i + 1) != "=") || (is_one_of(at(i), {"+", "-"}) && at(i + 1) == "=");
-    const bool is_change =
-        at(i) == "." && is_one_of(at(i + 1), {"push_back", "emplace_back", "emplace", "pop_back",
-                                              "resize", "insert", "erase", "clear", "reset"});
-    if (is_assignment || is_change || is_increment(i) || is_increment(start - 2)) return true;
+  for (std::size_t i = 0; i < tokens.size(); ++i) {
+    if (at(i) != member || !is_assigned_at(tokens, i)) continue;
+    const bool is_qualified = is_one_of(at(i - 1), {".", ">"});
+    const bool is_servers = at(i - 2) == "raft" || at(i - 3) == "this";
+    const bool follows_type = i > 0 && (is_name(tokens[i - 1]) || at(i - 1) == "&") &&
+                              !is_one_of(at(i - 1), {"else", "return"});
+    if (is_qualified ? is_servers : !follows_type) return true;
   }
   return false;
 }

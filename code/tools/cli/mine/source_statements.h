@@ -35,6 +35,8 @@ struct FunctionBody {
 SourceTokens tokenize_source(std::string_view text, unsigned first_line);
 SourceTokens tokens_of(const marks::Function& function);
 
+bool has_parameter(const marks::Function& function, std::string_view name);
+
 bool is_name(const SourceToken& token);
 
 /// Every definition of a function with this name.
@@ -48,6 +50,9 @@ bool mentions(const SourceTokens& tokens, std::string_view name);
 
 /// Whether they assign to this variable or one of its elements, or call a function that changes it.
 bool assigns(const SourceTokens& tokens, std::string_view variable);
+
+/// The same for a member of Server, and not for a local variable or a field with its name.
+bool writes_member(const SourceTokens& tokens, std::string_view member);
 
 /// Whether they write the variable, build the message or call the function with this name.
 bool produces(const SourceTokens& tokens, std::string_view name);

@@ -83,7 +83,9 @@ std::size_t ComparedStep::known_match() const {
 std::vector<Difference> compare_step(const ComparedStep& step) {
   if (step.yours.output.refusal || step.books.output.refusal) return compare_database(step);
   if (step.yours.output.idle != step.books.output.idle && step.before.role != RoleName::leader) {
-    return compare_expiry(step);
+    // A server that has been removed only resets its timer, but it does not keep waiting.
+    const Outcome& idle = step.yours.output.idle ? step.yours : step.books;
+    if (idle.state.ticks >= step.before.ticks) return compare_expiry(step);
   }
   std::vector<Difference> all;
   for (const auto compare : {compare_variables, compare_messages, compare_database}) {

@@ -254,7 +254,8 @@ class VariableComparison : VariableComparer {
     const std::string books = members_text(step_.books.output.configuration);
     if (yours == books) return;
     // etcd's servers use a configuration only once it is committed.
-    const bool waits_for_commit = yours_.configuration_index() > yours_.commit_index;
+    const bool waits_for_commit =
+        yours_.configuration_index() > yours_.commit_index && !is_start(step_.input);
     differences_.push_back({.concern = waits_for_commit ? progress : safety,
                             .name = "configuration",
                             .yours = "configuration() = " + yours,

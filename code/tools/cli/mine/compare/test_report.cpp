@@ -40,7 +40,7 @@ std::string call_text(const TestCall& call, unsigned chapter) {
 
 std::string test_note(Concern concern, const TestFailure& failure) {
   if (concern == Concern::safety) return "A difference of this kind can break safety.";
-  if (failure.names_a_choice) return "The test assumes the book's choice here.";
+  if (failure.names_a_choice) return "The test assumes one of the book's choices.";
   if (concern == Concern::storage) return "Unless your format differs, check this first.";
   return concern == Concern::progress ? "A difference of this kind can stall a cluster." : "";
 }
@@ -61,7 +61,7 @@ std::string test_report(const TestRun& run, const TestFailure& failure, const So
                         state.current_term, call_text(std::get<TestCall>(step.input), run.chapter)),
         .note = test_note(group.concern, failure)};
   };
-  const auto difference = describe_groups(groups, run.in_failing_case.not_copied, sources, locate);
+  const auto difference = describe_groups(groups, run.in_failing_case, sources, locate);
   if (difference) return difference_text(*difference, screen);
   return fitted(screen,
                 "Given the same state, the book's program does the same in each call that this "

@@ -183,15 +183,18 @@ void WatchedCall::compare(const ServerCopy& before, const ServerInput& input) {
   found.groups.observe(watch_.instance_, yours, is_start(input));
   // A difference in a call that this one made is the more precise.
   if (run.harmful_steps != harmful_before_) return;
-  auto differences = compare_step({input, watch_.settings_.timing, state, yours, books});
+  const ComparedStep compared{input, watch_.settings_.timing, state, yours, books};
+  auto differences = compare_step(compared);
+  run.in_failing_case.agreeing.add(compared, differences, before, books_before);
   if (differences.empty()) return;
   if (std::ranges::min(differences, {}, &Difference::concern).concern <= Concern::progress) {
     ++run.harmful_steps;
   }
   // A test has no clock, so a step's time is the number of its call.
-  const auto step = std::make_shared<DifferingStep>(DifferingStep{
-      plain_host::to_server(state.id), VirtualTime(number_), number_, 0, yours.output.idle,
-      cause_of_call(input), input, before, std::move(books_before), std::move(differences)});
+  const auto step = std::make_shared<DifferingStep>(
+      DifferingStep{plain_host::to_server(state.id), VirtualTime(number_), number_, 0,
+                    yours.output.idle, cause_of_call(input), input, before, std::move(books_before),
+                    std::move(differences), watch_.settings_.timing});
   step->instance = watch_.instance_;
   found.groups.add(step, yours.state);
 }
