@@ -4,6 +4,7 @@ function(chapter_test name script)
 endfunction()
 
 chapter_test(reports reports_test.py -v)
+chapter_test(names names_test.py)
 chapter_test(variation proof.py 2 --only backoff-by-default AREAS default)
 chapter_test(recovery proof.py 5 --only inherited-joint-never-left AREAS default)
 chapter_test(sample proof.py --sample 1 --seed 1)
