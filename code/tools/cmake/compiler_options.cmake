@@ -10,9 +10,6 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # With less optimisation, or with sanitizers, g++ takes an empty std::optional for a bug.
   add_compile_options(-Wno-maybe-uninitialized)
   collect_garbage_less_often()
-else()
-  # clang 19 warns about a deprecated function inside libstdc++ 12's stable_sort and its kin.
-  add_compile_options(-Wno-deprecated-declarations)
 endif()
 
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")

@@ -31,12 +31,12 @@ do_coverage() { # do_coverage [FOLDER...]: with folders, runs and reports only t
   local inputs=("--instr-profile=$build/all.profdata" --ignore-filename-regex=code/plain/
     "${programs[@]/#/--object=}" --sources "${sources[@]}")
   required_phase "merging coverage data" coverage \
-    llvm-profdata-19 merge --sparse -o "$build/all.profdata" "$build"/profiles/*.profraw
-  required_phase "writing the report" coverage llvm-cov-19 show --format=html \
+    llvm-profdata-22 merge --sparse -o "$build/all.profdata" "$build"/profiles/*.profraw
+  required_phase "writing the report" coverage llvm-cov-22 show --format=html \
     --output-dir="$build/html" --show-directory-coverage --show-branches=count \
     --show-instantiations=false "${inputs[@]}"
   say ""
-  llvm-cov-19 report --show-region-summary=false "${inputs[@]}"
+  llvm-cov-22 report --show-region-summary=false "${inputs[@]}"
   say "" "Line-by-line report: $(user_path "$build/html/index.html")"
 }
 

@@ -7,7 +7,7 @@ environment_mode=system # or conda
 environment_prefix=''   # its real path, once it is active
 # Debian packages for which the environment has no substitute.
 not_in_environment=' binaryen chromium default-jdk-headless dpkg-dev golang-go '
-not_in_environment+='libclang-rt-19-dev libraft-dev llvm-19 zopfli '
+not_in_environment+='libclang-rt-22-dev libraft-dev llvm-22 zopfli '
 
 uses_environment() { [[ $environment_mode == conda ]]; }
 environment_is_active() { [[ -n $environment_prefix ]]; }

@@ -17,8 +17,8 @@ TEST_PACKAGES=('libgtest-dev:<gtest/gtest.h>' 'libgmock-dev:<gmock/gmock.h>'
   'python3-jsonschema:import jsonschema' 'python3-yaml:import yaml' xz-utils:xz cmark-gfm:cmark-gfm
   'valgrind:valgrind?' 'codespell:codespell?' 'git:git?' 'procps:ps?')
 [[ $OSTYPE == darwin* ]] || TEST_PACKAGES+=("${SANDBOX_PACKAGES[@]/%/?}")
-SANITIZER_PACKAGES=(clang-19:clang++-19 lld-19:ld.lld-19 libclang-rt-19-dev:)
-COVERAGE_PACKAGES=("${SANITIZER_PACKAGES[@]}" llvm-19:llvm-cov-19)
+SANITIZER_PACKAGES=(clang-22:clang++-22 lld-22:ld.lld-22 libclang-rt-22-dev:)
+COVERAGE_PACKAGES=("${SANITIZER_PACKAGES[@]}" llvm-22:llvm-cov-22)
 # The playground is compiled to WebAssembly.
 PLAYGROUND_PACKAGES=(clang-22:clang++-22 lld-22:wasm-ld-22 wasi-libc: libc++-22-dev-wasm32:
   libc++abi-22-dev-wasm32: libclang-rt-22-dev-wasm32: esbuild:esbuild)

@@ -1,7 +1,7 @@
 # The mutants of the reference solution, all in one program. Finding them takes clang's syntax tree.
-find_program(CLANG_19 clang++-19)
-if(NOT CLANG_19)
-  add_test_unless("clang++-19 is not installed" own-raft.mutants AREAS long)
+find_program(CLANG_22 clang++-22)
+if(NOT CLANG_22)
+  add_test_unless("clang++-22 is not installed" own-raft.mutants AREAS long)
   return()
 endif()
 

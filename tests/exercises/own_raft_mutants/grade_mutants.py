@@ -153,7 +153,7 @@ def main() -> int:
     options = parse_arguments()
     catalog = options.program.parent / "generated/mutants.json"
     if not catalog.exists():
-        sys.exit(f"{catalog} is missing. Install clang 19 and build the target own-raft-mutants.")
+        sys.exit(f"{catalog} is missing. Install clang 22 and build the target own-raft-mutants.")
     mutants = [Mutant(**row) for row in json.loads(catalog.read_text(encoding="utf-8"))]
     listed, later = read_exceptions()
     mutants = [replace(mutant, level=later.get(mutant.name, mutant.level)) for mutant in mutants]

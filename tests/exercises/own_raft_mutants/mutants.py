@@ -9,7 +9,7 @@ import re
 import subprocess
 from dataclasses import dataclass
 
-CLANG = "clang++-19"
+CLANG = "code/tools/cmake/clang++"
 FLAGS = ["-std=c++23", "-w", "-Wno-c++11-narrowing"]
 
 RELATIONS = {"<": ("<=", ">="), "<=": ("<", ">"), ">": (">=", "<="), ">=": (">", "<"),
@@ -250,7 +250,7 @@ def may_be_a_server(node):
 
 def trees(root, file, name, includes):
     """The syntax trees of the declarations in `file` whose qualified name contains `name`."""
-    command = [CLANG, "-x", "c++", *FLAGS, "-fsyntax-only",
+    command = [root / CLANG, "-x", "c++", *FLAGS, "-fsyntax-only",
                *(f"-I{root / folder}" for folder in includes), "-Xclang",
                "-ast-dump=json", "-Xclang", f"-ast-dump-filter={name}", str(root / file)]
     dumped = subprocess.run(command, check=True, capture_output=True, encoding="utf-8").stdout

@@ -135,7 +135,10 @@ class Tidy:
 def jobs(root: Path, names: Sequence[str], _: Path,
          analyzer: bool = False) -> list[Callable[[], str]]:
     database = read_database(root)
-    checked = {root / name: flags_for(root / name, database) for name in names}
+    # Without this option, clang would parse Debian's older C++ library.
+    gcc = Path(output(["g++", "-print-libgcc-file-name"], root).strip()).parent
+    checked = {root / name: (*flags_for(root / name, database), f"--gcc-install-dir={gcc}")
+               for name in names}
     units: dict[Hashable, list[Path]] = {}
     sources = Counter(file.parent for file in checked if file.suffix == ".cpp")
     for file, flags in checked.items():

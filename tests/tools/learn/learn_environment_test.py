@@ -436,7 +436,7 @@ class Reports(Checkout):
 
     def test_areas_that_need_debian_are_named_as_skipped(self):
         report = self.learn("test", "--all")
-        self.assertRegex(report, r"\(sanitized\): not installed: libclang-rt-19-dev\n")
+        self.assertRegex(report, r"\(sanitized\): not installed: libclang-rt-22-dev\n")
         self.assertRegex(report, r"\(lint\): not installed: Debian's linters\n")
         self.assertEqual(report.splitlines()[-1], "1 passed, 0 failed, 2 skipped")
 

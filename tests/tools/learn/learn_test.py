@@ -828,7 +828,7 @@ class SmallHouse(unittest.TestCase):
 
     def coverage_tools(self, ctest):
         self.script(self.root / "tools/ctest", ctest)
-        for tool in ("llvm-profdata-19", "llvm-cov-19"):
+        for tool in ("llvm-profdata-22", "llvm-cov-22"):
             self.script(self.root / "tools" / tool, 'echo "$*"')
 
     def test_coverage_is_only_counted_of_tests_that_pass(self):

@@ -19,8 +19,8 @@ import symbols
 
 ROOT = Path(__file__).resolve().parents[3]
 OTHER_BOOST = ROOT / "build/tools/other-boost"
-LIBCXX = ROOT / "build/tools/libcxx-19"
-CLANG = "clang++-19"
+LIBCXX = ROOT / "build/tools/libcxx-22"
+CLANG = "clang++-22"
 TIMEOUT = 120  # seconds
 
 
@@ -128,5 +128,5 @@ if __name__ == "__main__":
     if "AnotherBoost" in sys.argv:
         require(OTHER_BOOST.is_dir(), "a second version of Boost")
     if "Libcxx" in sys.argv:
-        require(LIBCXX.is_dir() and shutil.which(CLANG) is not None, "clang 19 or its libc++")
+        require(LIBCXX.is_dir() and shutil.which(CLANG) is not None, "clang 22 or its libc++")
     unittest.main()

@@ -16,7 +16,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from mutants import CHAPTERS, DELETED_RULE, Case, Files, finished
+from mutants import CHAPTERS, DELETED_RULE, ROOT, Case, Files, finished
 from proof import OPTIONS, Judge
 from slips import KINDS, Slip, body_start, slips_of
 
@@ -140,7 +140,8 @@ def main() -> None:
     slips.sort(key=lambda slip: digest(f"{options.seed} {slip.label}"))
     wanted = (UNTESTED, SURVIVED) if options.retry else (UNTESTED,)
     with tempfile.TemporaryDirectory() as directory:
-        experiment = Experiment(Judge(Path(directory), "clang++-19"), options.results)
+        judge = Judge(Path(directory), str(ROOT / "code/tools/cmake/clang++"))
+        experiment = Experiment(judge, options.results)
         slips = [slip for slip in experiment.sample(slips, options.sample)
                  if re.search(options.only, slip.label)]
         waiting = [slip for slip in slips if experiment.outcomes[slip.label] in wanted]

@@ -116,7 +116,7 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--seed", type=int, default=1, help="seed for the sample (default: 1)")
     parser.add_argument("--sequences", type=int, default=5, metavar="N",
                         help="random sequences to try with the book's program (default: 5)")
-    parser.add_argument("--compiler", default="g++", help="clang++-19 is faster (default: g++)")
+    parser.add_argument("--compiler", default="g++", help="clang is faster (default: g++)")
     parser.add_argument("--list", action="store_true", help="list the cases without running them")
     parser.add_argument("-v", "--verbose", action="store_true", help="print each whole report")
     options = parser.parse_args()
