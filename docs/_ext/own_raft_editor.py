@@ -24,7 +24,8 @@ def markup(up: str) -> str:
     """`up` leads from the page to the top of the book."""
     tasks, templates = zip(*own_raft_tasks.task_templates())
     data = {"starter": STARTER.read_text(encoding="utf-8"), "tasks": json.dumps(tasks),
-            "grader": f"{up}_static/{FOLDER}/raft-grader.js"}
+            "grader": f"{up}_static/{FOLDER}/raft-grader.js",
+            "links": json.dumps(own_raft_tasks.report_links())}
     attributes = " ".join(f'data-{name}="{escape(value)}"' for name, value in data.items())
     text = "".join([*templates, *own_raft_tasks.protocol_templates()])
     return f'<div class="own-editor" {attributes}><p>The editor needs JavaScript.</p>{text}</div>'

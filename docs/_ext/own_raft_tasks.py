@@ -148,6 +148,29 @@ def protocol_templates() -> Iterator[str]:
         yield shown(general[title], set(), first)
 
 
+def chapter_pages() -> dict[int, Path]:
+    """The chapters up to the last one that a level needs, by number."""
+    return {number: next((ROOT / "chapters").glob(f"{number:02}-*/chapter.md"))
+            for number in range(1, max(LATER_PAGES) + 1)}
+
+
+def report_links() -> dict[str, str]:
+    """The address for each reference that a report can contain (browser/report_view.js)."""
+    grader = "".join(file.read_text(encoding="utf-8") for file in HOME.glob("battery/*.cpp"))
+    links = {}
+    for number, page in chapter_pages().items():
+        links[f"chapter {number}"] = chapter = address(page.name, page)
+        for _, heading in HEADING.findall(page.read_text(encoding="utf-8")):
+            title = heading.replace("`", "")
+            if re.search(rf'"{re.escape(title)}\\?"', grader):
+                links[f'chapter {number}, "{title}"'] = f"{chapter}#{nodes.make_id(title)}"
+    for name in LATER_PAGES.values():
+        title = (HOME / name).read_text(encoding="utf-8").partition("\n")[0].removeprefix("# ")
+        links[f'"{title}"'] = address(name, HOME / name)
+    return links
+
+
 def source_files() -> list[Path]:
     return [*HOME.glob("*.md"), *STEPS.iterdir(), *HOME.glob("levels/*/level.toml"),
-            *HOME.glob("levels/*/hints.md")]
+            *HOME.glob("levels/*/hints.md"), *HOME.glob("battery/*.cpp"),
+            *chapter_pages().values()]

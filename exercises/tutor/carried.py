@@ -19,7 +19,8 @@ from setting import give_compile_flags
 HEADING = "raft-exercises"
 OWN_RAFT = "ownRaft"    # maps BROWSER_RAFT to its text
 BROWSER_RAFT = "raft.js"
-FACTS = {"solved": str, "hints": int, "seen": bool, "best": int, "mine": str, "backups": list}
+FACTS = {"solved": str, "hints": int, "seen": bool, "best": int, "mine": str, "passing": str,
+         "backups": list}
 
 
 def export(exercises, book, word):
@@ -104,8 +105,8 @@ def read(file):
 
 def take_in(exercise, book, facts):
     before = book.of(exercise)
-    mine, *backups = (migrated(text, exercise.name)
-                      for text in (facts.get("mine", ""), *facts.get("backups", [])))
+    texts = (facts.get("mine", ""), facts.get("passing", ""), *facts.get("backups", []))
+    mine, *backups = (migrated(text, exercise.name) for text in texts)
     if exercise.is_judged_anywhere:
         if mine and not (before.solved and exercise.mine.exists()):
             write(exercise.mine, mine)

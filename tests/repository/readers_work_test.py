@@ -150,6 +150,10 @@ class Tutor(Checkout):
         self.assertEqual(self.versions(), {"task.raft": "solved", "task.raft.imported": "shorter",
                                            "task.raft.imported-2": "first try"})
 
+    def test_an_import_keeps_the_answer_that_passed(self):
+        self.import_({"solved": "2026-12-20", "mine": "edited", "passing": "solved"})
+        self.assertEqual(self.versions(), {"task.raft": "edited", "task.raft.imported": "solved"})
+
     def test_a_damaged_file_changes_nothing(self):
         self.import_({"mine": "draft"})
         for facts in (None, {"mine": 7}, {"mine": "a", "hints": "2"}, {"backups": [1]}):

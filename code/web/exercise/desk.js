@@ -11,9 +11,11 @@
 import { download } from '../drawing/download.js';
 import { h } from '../drawing/html.js';
 import { load } from '../drawing/load.js';
+import { checkerOutput } from './checker_output.js';
 import { Draft } from './draft.js';
 import { DraftNotices } from './draft_notices.js';
 import { LineNumbers } from './line_numbers.js';
+import { movedOffset } from './moved_offset.js';
 import { asFile, today } from './progress.js';
 import { answered, answersIn } from './sheet.js';
 
@@ -41,7 +43,13 @@ export class Desk {
         this.draft.restore(text);
         this.#showDraft();
       },
-      remove: (text) => this.draft.deleteBackup(text),
+      remove: (text) => {
+        this.draft.deleteBackup(text);
+        return () => {
+          this.draft.addBackup(text);
+          return true; // if the storage is full, the draft keeps it and the page warns
+        };
+      },
     });
     this.form.after(this.notices.root);
     this.form.addEventListener('submit', (event) => {
@@ -66,11 +74,11 @@ export class Desk {
     addEventListener('beforeunload', (event) => {
       if (this.draft.hasUnsavedWork) event.preventDefault();
     });
+    addEventListener('pagehide', () => this.#keepPlayersScenario());
     this.form.autocomplete = 'off'; // or the Back button could restore older answers
     this.#showDraft();
     this.#showHints();
-    this.#showNotices();
-    if (this.draft.facts.solved) this.#say('Solved', 'You have already solved this exercise.');
+    this.#findPassingAnswer();
   }
 
   #on(name, act) {
@@ -85,7 +93,7 @@ export class Desk {
   }
 
   #show(mine) {
-    if (this.text) this.text.value = mine;
+    if (this.text) replaceText(this.text, mine);
     this.lineNumbers?.update();
     const answers = this.text ? [] : answersIn(mine, this.starter, this.exercise.old_sheet);
     for (const [i, answer] of answers.entries()) fill(this.questions[i], answer);
@@ -95,6 +103,35 @@ export class Desk {
     this.#show(this.draft.facts.mine ?? this.starter);
     this.#clear();
     this.#markOutdated();
+    this.#showNotices();
+    this.#showEarlierResult();
+  }
+
+  #showEarlierResult() {
+    const { solved, passing } = this.draft.facts;
+    if (!solved) return;
+    if (passing === this.mine) {
+      this.#say('Solved', 'You have already solved this exercise.');
+      this.checked = passing;
+    } else {
+      this.#say('', 'You have solved this exercise before. Press Check to check this answer.');
+    }
+  }
+
+  // The tutor and earlier releases record that an exercise is solved, but not with which answer.
+  async #findPassingAnswer() {
+    const { solved, passing, mine: saved } = this.draft.facts;
+    if (!solved || passing || !saved) return;
+    const { mine } = this;
+    try {
+      await this.#playground();
+      if (!(await globalThis.judgeExercise(this.exercise, mine)).solved) return;
+    } catch {
+      return; // Check reports the problem
+    }
+    if (this.draft.facts.passing || !this.draft.facts.solved) return; // changed meanwhile
+    this.draft.save({ passing: mine });
+    if (this.checked === undefined) this.#showEarlierResult();
   }
 
   #followOtherTabs() {
@@ -104,15 +141,17 @@ export class Desk {
   }
 
   #showNotices() {
-    const backups = this.draft.facts.backups?.filter((text) => text !== this.starter) ?? [];
-    this.notices.show(this.draft.hasUnsavedWork, backups);
+    const { backups = [], passing } = this.draft.facts;
+    const others = backups.filter((text) => text !== this.starter && text !== passing);
+    this.notices.show(this.draft.hasUnsavedWork, others, passing === this.mine ? '' : passing);
   }
 
-  /** As it was before anything was written. */
+  /** Shows the starter and no hints. The answer becomes a backup. */
   beginAnew() {
-    if (!confirm('Start over? This erases your work on this exercise.')) return;
-    this.draft.erase();
+    if (!confirm('Start over? Your answer stays on this page, as another version.')) return;
     this.#closePlayer();
+    if (this.draft.facts.mine !== undefined) this.draft.restore(this.starter);
+    this.draft.forgetHints();
     this.#showDraft();
     for (const hint of this.hints) hint.open = false;
     this.#showHints();
@@ -127,7 +166,7 @@ export class Desk {
     const verdict = await this.#judged();
     if (!verdict) return;
     this.checked = this.mine;
-    if (verdict.solved) this.draft.save({ solved: today() });
+    if (verdict.solved) this.draft.save({ solved: today(), passing: this.mine });
     const left = verdict.remarks.filter((remark) => !this.#showAtQuestion(remark));
     this.#say(verdict.solved ? 'Solved' : 'Not yet', headline(verdict, left), ...told(left));
     if (verdict.solved) this.says.append(this.#discussion());
@@ -223,7 +262,16 @@ export class Desk {
     }
   }
 
+  // The reader can type and act in the player too.
+  #keepPlayersScenario() {
+    const { editor, rehearsal, opened } = this.stage?.playground ?? {};
+    if (!rehearsal || !this.stage.isConnected) return;
+    editor.run(); // otherwise it waits for a pause in the typing
+    if (![opened.text, this.mine].includes(rehearsal.text)) this.draft.addBackup(rehearsal.text);
+  }
+
   #closePlayer() {
+    this.#keepPlayersScenario();
     this.outdated.remove();
     this.stage?.playground?.pause();
     this.stage?.remove();
@@ -263,6 +311,15 @@ function unmark(question) {
   question.querySelector('.desk-answer').replaceChildren();
 }
 
+/** Keeps the cursor's place. @param {HTMLTextAreaElement} area @param {string} text */
+function replaceText(area, text) {
+  const { value, selectionStart, selectionEnd } = area;
+  if (value === text) return;
+  area.value = text;
+  const moved = (/** @type {number} */ offset) => movedOffset(value, area.value, offset);
+  area.setSelectionRange(moved(selectionStart), moved(selectionEnd));
+}
+
 function fill(question, answer) {
   const text = question.querySelector('input[type=text]');
   if (text) text.value = answer;
@@ -296,7 +353,7 @@ function told(remarks) {
 
 function partOf({ kind, says, under }) {
   if (kind === 'text') return h('p', {}, says);
-  if (kind === 'program') return h('pre', { tabindex: 0 }, says);
+  if (kind === 'program') return h('pre', { tabindex: 0 }, checkerOutput(says));
   const mark = signs[kind] ? [sign(kind), ' '] : [];
   const below = under.map((one) => h('span', { class: 'desk-under' }, one));
   return h('li', { class: signs[kind] ? `is-${kind}` : null }, mark, says, below);

@@ -1,8 +1,11 @@
 /** One tab's work on one exercise. It never overwrites a text that this tab has not shown. */
 
-import { forget, joined, progressOf, saveProgress } from './progress.js';
+import { joined, progressOf, saveProgress } from './progress.js';
 
-/** @typedef {{mine?: string, solved?: string, hints?: number, backups?: string[]}} Facts */
+/**
+ * @typedef {{mine?: string, passing?: string, solved?: string, hints?: number,
+ *   backups?: string[]}} Facts
+ */
 
 export class Draft {
   #name;
@@ -24,12 +27,12 @@ export class Draft {
     const stored = progressOf(this.#name);
     const isReplaced = 'mine' in this.#unsaved && stored.mine === this.#base;
     const others = isReplaced ? { ...stored, mine: undefined } : stored;
-    return joined(this.#unsaved, others);
+    return joined(this.#unsaved, { ...others, passing: this.#unsaved.passing ?? stored.passing });
   }
 
   /** Whether closing the page would lose more than the count of hints. */
   get hasUnsavedWork() {
-    return 'mine' in this.#unsaved || 'solved' in this.#unsaved;
+    return ['mine', 'solved', 'backups'].some((name) => name in this.#unsaved);
   }
 
   /** @param {Facts} facts */
@@ -57,21 +60,26 @@ export class Draft {
   }
 
   /** @param {string} text */
-  deleteBackup(text) {
-    /** @param {Facts} facts @returns {Facts} */
-    const without = ({ backups = [], ...others }) => {
-      const left = backups.filter((one) => one !== text);
-      return left.length > 0 ? { ...others, backups: left } : others;
-    };
-    this.#unsaved = without(this.#unsaved);
-    saveProgress(this.#name, without(progressOf(this.#name)));
-    this.#changed();
+  addBackup(text) {
+    this.save({ backups: [text, ...(this.facts.backups ?? [])] });
   }
 
-  erase() {
-    forget(this.#name);
-    this.#unsaved = {};
-    this.#base = progressOf(this.#name).mine;
+  /** @param {string} text */
+  deleteBackup(text) {
+    this.#remove(({ backups = [], ...others }) => {
+      const left = backups.filter((one) => one !== text);
+      return left.length > 0 ? { ...others, backups: left } : others;
+    });
+  }
+
+  forgetHints() {
+    if (this.facts.hints) this.#remove(({ hints: _, ...others }) => others);
+  }
+
+  /** `save` can only add facts. @param {(facts: Facts) => Facts} without */
+  #remove(without) {
+    this.#unsaved = without(this.#unsaved);
+    saveProgress(this.#name, without(progressOf(this.#name)));
     this.#changed();
   }
 }

@@ -12,8 +12,16 @@ import {
   importOwnRaftProgress,
   ownRaft,
   ownRaftProgress,
+  ownRaftResults,
   saveOwnRaft,
 } from './own_raft_storage.js';
+import {
+  keepVersions,
+  newVersion,
+  ownRaftVersions,
+  resumeVersion,
+  versionsIn,
+} from './own_raft_versions.js';
 import {
   asFile,
   conflictsWith,
@@ -83,19 +91,22 @@ class Keeping {
       change: () => this.#take(),
     });
     const button = (text, click) => h('button', { type: 'button', click }, text);
-    this.save = button('Export progress', () =>
-      download('raft-exercises.json', asFile(everything(), ownRaft(), ownRaftProgress())),
-    );
+    this.save = button('Export progress', () => download('raft-exercises.json',
+      asFile(everything(), ownRaft(), ownRaftProgress(), ownRaftVersions())));
     this.forget = button('Clear progress', () => this.#forget());
     this.says = h('p', { role: 'status' });
+    /** @type {{exercises: object, raft: object}[]} What each Clear has erased. */
+    this.cleared = [];
+    this.undo = button('Undo clearing', () => this.#undoClearing());
+    this.undo.hidden = true;
     const bring = button('Import progress', () => this.file.click());
-    root.append(h('p', { class: 'desk-buttons' }, this.save, bring, this.forget), this.says);
-    root.append(this.file);
+    root.append(h('p', { class: 'desk-buttons' }, this.save, bring, this.forget, this.undo));
+    root.append(this.says, this.file);
   }
 
   show(hasExercises) {
     const hasProgress = hasExercises || Object.keys(ownRaftProgress()).length > 0;
-    this.save.disabled = !hasProgress && !ownRaft();
+    this.save.disabled = !hasProgress && !ownRaft() && ownRaftVersions().length === 0;
     this.forget.disabled = !hasProgress;
   }
 
@@ -116,9 +127,21 @@ class Keeping {
   #forget() {
     const question = 'Erase all your answers, scenarios, results and progress from this browser?';
     if (!confirm(ownRaft() ? `${question} Your own Raft's code is kept.` : question)) return;
+    this.cleared.push({ exercises: everything(), raft: ownRaftProgress() });
+    this.undo.hidden = false;
     this.says.textContent = clearOwnRaftProgress() && forget()
-      ? 'Your progress was cleared.'
+      ? 'Your progress was cleared. You can undo that until you leave this page.'
       : `Your progress was not cleared, ${noStorage}.`;
+  }
+
+  // Whatever the reader has done since stays.
+  #undoClearing() {
+    this.cleared = this.cleared.filter(({ exercises, raft }) =>
+      !(takeIn(exercises, false) && importOwnRaftProgress(raft, false)));
+    this.undo.hidden = this.cleared.length === 0;
+    this.says.textContent = this.undo.hidden
+      ? 'Your progress was restored.'
+      : `Your progress was not restored, ${noStorage}.`;
   }
 }
 
@@ -149,14 +172,24 @@ function conflictQuestion(names) {
 
 /** Returns the sentences to add to the status. */
 function importOwnRaft(text) {
-  const source = ownRaftIn(text);
-  const isNew = Boolean(source) && source !== ownRaft();
-  const question = 'Replace the code in the own-Raft editor with the Raft in this file?';
-  if (isNew && ownRaft() && !confirm(question)) return ['Your own Raft is unchanged.'];
-  if (isNew && !saveOwnRaft(source)) return [`Your own Raft was not imported, ${noStorage}.`];
-  const sentences = source ? ['Your own Raft was imported too.'] : [];
-  if (!importOwnRaftProgress(JSON.parse(text).ownRaftProgress ?? {}, isNew)) {
+  const file = JSON.parse(text);
+  const [theirs, ours, progress] = [ownRaftIn(text), ownRaft(), file.ownRaftProgress ?? {}];
+  const failed = [`Your own Raft was not imported, ${noStorage}. Keep the file.`];
+  if (!keepVersions(versionsIn(file.ownRaftVersions))) return failed;
+  const isNew = Boolean(theirs) && theirs !== ours;
+  const sentences = theirs ? ['Your own Raft was imported too.'] : [];
+  if (isNew && ours) {
+    const preferFile = confirm('The file and this browser have different versions of your own ' +
+      "Raft. Continue with the file's? Either way, the other one stays on the own-Raft page.");
+    const other = preferFile ? newVersion(ours) : newVersion(theirs, ownRaftResults(progress));
+    if (!keepVersions([other])) return failed;
+    if (!preferFile) return ["Your own Raft is unchanged, and the file's is on the own-Raft page."];
+    sentences.push('Your previous code and its results are on the own-Raft page.');
+  }
+  if (isNew && !saveOwnRaft(theirs)) return failed;
+  if (!importOwnRaftProgress(progress, isNew)) {
     sentences.push(`Some of your own Raft's results were not imported, ${noStorage}.`);
   }
+  resumeVersion();
   return sentences;
 }

@@ -49,6 +49,7 @@ export function migratedProgress(exercises, table) {
     /** @param {string} text */
     const update = (text) => migrated(text, name, table);
     if (facts.mine) facts.mine = update(facts.mine);
+    if (facts.passing) facts.passing = update(facts.passing);
     if (facts.backups) facts.backups = facts.backups.map(update);
   }
   return result;

@@ -32,17 +32,27 @@ export function ownRaftProgress() {
   }
 }
 
+/** @param {Record<string, any>} [progress] @returns {Record<string, any>} without the hints */
+export const ownRaftResults = (progress = ownRaftProgress()) => Object.fromEntries(
+  Object.entries(progress).filter(([name]) => name.startsWith('result/')));
+
+/** @returns {boolean} false if the storage is disabled */
+export const clearOwnRaftResults = () => trySaving(() => {
+  for (const name of Object.keys(ownRaftResults())) localStorage.removeItem(prefix + name);
+});
+
 /**
  * @param {Record<string, any>} progress from a file
  * @param {boolean} replaceResults whether the file's code has replaced the editor's
  * @returns {boolean} false if the storage is disabled or full
  */
 export function importOwnRaftProgress(progress, replaceResults) {
+  if (replaceResults) clearOwnRaftResults();
   const local = ownRaftProgress();
   return trySaving(() => {
     for (const [name, value] of Object.entries(progress)) {
       if (!isValid(name, value)) continue;
-      const wins = name.startsWith('hints/') ? value > local[name] : replaceResults;
+      const wins = name.startsWith('hints/') && value > local[name];
       if (wins || !(name in local)) localStorage.setItem(prefix + name, JSON.stringify(value));
     }
   });
@@ -64,7 +74,7 @@ function isValid(name, value) {
 }
 
 /** @param {() => void} change @returns {boolean} */
-function trySaving(change) {
+export function trySaving(change) {
   try {
     change();
     return true;

@@ -5,14 +5,16 @@
  *     { '02-election/03-split-vote': { solved: '2026-12-21', hints: 1, seen: true, mine: '...' } }
  *
  * These are the words of my/progress.txt (exercises/tutor/progress.py), and what was written.
- * `backups` lists other versions of `mine`, from an import or another tab. The file also carries
- * the reader's own Raft, as `ownRaft: { 'raft.js': '...' }`, and its `ownRaftProgress`.
+ * `passing` is the latest answer that passed. `backups` lists other versions of `mine`, such as
+ * those from an import or another tab. The file also carries the reader's own Raft, as
+ * `ownRaft: { 'raft.js': '...' }`, with its `ownRaftProgress` and `ownRaftVersions`.
  */
 
 const place = 'raft-exercises';
 const heading = 'raft-exercises';
 const types = {
   solved: 'string', hints: 'number', seen: 'boolean', best: 'number', mine: 'string',
+  passing: 'string',
 };
 
 /** All that is kept; nothing where a browser keeps nothing. */
@@ -41,17 +43,15 @@ export const progressOf = (name) => everything()[name] ?? {};
 /** Replaces what is kept of one exercise. Returns whether it was saved. */
 export const saveProgress = (name, facts) => keep({ ...everything(), [name]: facts });
 
-/** Forgets one exercise, or without a name everything. Returns whether that was saved. */
-export function forget(name) {
-  const { [name]: _, ...others } = everything();
-  return keep(name ? others : {});
-}
+/** Forgets every exercise. Returns whether that was saved. */
+export const forget = () => keep({});
 
 /** Everything as a file. */
-export function asFile(all, raft = '', raftProgress = {}) {
+export function asFile(all, raft = '', raftProgress = {}, raftVersions = []) {
   const file = { [heading]: 1, exercises: all };
   if (raft) file.ownRaft = { 'raft.js': raft };
   if (Object.keys(raftProgress).length > 0) file.ownRaftProgress = raftProgress;
+  if (raftVersions.length > 0) file.ownRaftVersions = raftVersions;
   return `${JSON.stringify(file, null, 1)}\n`;
 }
 
@@ -100,6 +100,8 @@ export function joined(first = {}, second = {}) {
   const days = [first.solved, second.solved].filter(Boolean).sort();
   const mine = first.mine || (second.mine ?? first.mine);
   const texts = new Set([second.mine, ...(first.backups ?? []), ...(second.backups ?? [])]);
+  const passing = first.passing ?? second.passing;
+  if (second.passing !== passing) texts.add(second.passing);
   const backups = [...texts].filter((text) => text && text !== mine);
   const both = {
     solved: days[0],
@@ -107,6 +109,7 @@ export function joined(first = {}, second = {}) {
     seen: first.seen || second.seen || undefined,
     best: Math.max(first.best ?? 0, second.best ?? 0) || undefined,
     mine,
+    passing,
     backups: backups.length > 0 ? backups : undefined,
   };
   return Object.fromEntries(Object.entries(both).filter(([, value]) => value !== undefined));

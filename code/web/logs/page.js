@@ -7,6 +7,7 @@ import { plainFragmentOf } from '../playground/share.js';
 import { fragmentOf, linkToShare, readFragment } from './address.js';
 import { asText, logTable, markedLogs, sections } from './answer_view.js';
 import { Checker } from './checker.js';
+import { loadDraft, saveDraft } from './draft.js';
 import { questionForm } from './practice.js';
 
 /** @typedef {import('./address.js').Shared} Shared */
@@ -54,7 +55,9 @@ class Page {
     this.practiceButton = button('Practice', () => this.#practiceAnother());
     const exampleButtons = Object.entries(examples).map(([name, text]) =>
       button(name, () => this.go({ text })));
-    root.replaceChildren(h('p', { class: 'buttons' }, exampleButtons, this.practiceButton),
+    this.draftButton = button('Your drawing', () => this.go(loadDraft() ?? this.current));
+    root.replaceChildren(
+      h('p', { class: 'buttons' }, exampleButtons, this.practiceButton, this.draftButton),
       h('div', { class: 'workspace' }, this.editor, this.picture),
       this.exercise, this.verdict, this.actions, this.explanation);
   }
@@ -64,6 +67,8 @@ class Page {
    * @param {Shared} shared
    */
   go(shared) {
+    // The address follows the typing only after a pause.
+    history.replaceState({ drawing: this.current }, '', fragmentOf(this.current));
     history.pushState(null, '', fragmentOf(shared));
     return this.#show(shared);
   }
@@ -82,6 +87,8 @@ class Page {
     this.current = shared;
     this.hasShown = true;
     clearTimeout(this.timer);
+    const draft = loadDraft();
+    this.draftButton.hidden = !draft || fragmentOf(draft) === fragmentOf(shared);
     if (seed !== undefined) return this.#practice(seed);
     this.text.value = text;
     this.term.value = term;
@@ -92,6 +99,8 @@ class Page {
     clearTimeout(this.timer);
     this.checker.cancel();
     this.current = this.#typed();
+    saveDraft(this.current);
+    this.draftButton.hidden = true;
     this.root.ariaBusy = 'true';
     this.timer = setTimeout(() => {
       history.replaceState(null, '', fragmentOf(this.current));

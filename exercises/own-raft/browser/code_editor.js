@@ -6,6 +6,8 @@ import 'codemirror/addon/comment/comment.js';
 import 'codemirror/addon/edit/matchbrackets.js';
 import 'codemirror/mode/javascript/javascript.js';
 
+import { movedOffset } from '../../../code/web/exercise/moved_offset.js';
+
 export class CodeEditor {
   #view;
   /** @type {unknown} */
@@ -62,6 +64,25 @@ export class CodeEditor {
   /** Undo brings the previous text back. */
   set text(text) {
     this.#view.setValue(text);
+  }
+
+  clearHistory() {
+    this.#view.clearHistory();
+  }
+
+  /** Shows another tab's edit, and keeps the selection and the scroll position.
+   * @param {string} text */
+  follow(text) {
+    const view = this.#view;
+    const before = this.text;
+    const { left, top } = view.getScrollInfo();
+    const ends = ['anchor', 'head'].map((end) => view.indexFromPos(view.getCursor(end)));
+    view.operation(() => {
+      view.setValue(text);
+      const [anchor, head] = ends.map((end) => view.posFromIndex(movedOffset(before, text, end)));
+      view.setSelection(anchor, head, { scroll: false });
+      view.scrollTo(left, top);
+    });
   }
 
   /**

@@ -52,9 +52,10 @@ class Workbench {
 
   /** @param {HTMLElement} root */
   constructor(root) {
-    const { starter = '', tasks = '[]', grader = '' } = root.dataset;
+    const { starter = '', tasks = '[]', grader = '', links = '{}' } = root.dataset;
     this.#root = root;
     this.#tasks = JSON.parse(tasks);
+    this.#results.links = JSON.parse(links);
     this.#grader = new GraderClient(grader);
     const templates = [...root.querySelectorAll('template')];
     this.#taskPane = new TaskPane(templates, this.#tasks, this.#progress);
@@ -62,6 +63,12 @@ class Workbench {
     this.#editor = new SourcePane(this.#layOut(), starter, {
       change: () => this.#drawMarks(),
       run: () => this.#run([this.#task]),
+      replaced: () => {
+        this.#job?.abort(); // its results would count for the new code
+        this.#progress.reload();
+        this.#status.textContent = '';
+        this.#drawResult();
+      },
     }).editor;
     // A reader who arrives with code of their own skips the steps.
     const first = this.#editor.text === starter ? this.#tasks[0] : this.#levels()[0];

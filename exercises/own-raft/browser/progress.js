@@ -39,9 +39,14 @@ export class Progress {
     // A page that the Back button restores has missed the events.
     addEventListener('pageshow', ({ persisted }) => {
       if (!persisted) return;
-      for (const name of this.#cache.keys()) if (!this.#unsaved.has(name)) this.#cache.delete(name);
+      this.reload();
       changedElsewhere();
     });
+  }
+
+  /** Call this after other code in this tab has changed the storage. */
+  reload() {
+    for (const name of this.#cache.keys()) if (!this.#unsaved.has(name)) this.#cache.delete(name);
   }
 
   get hasUnsavedResults() {

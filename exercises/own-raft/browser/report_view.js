@@ -29,11 +29,27 @@ function unwrapped(report) {
   return rows;
 }
 
-/** @param {string} report @returns {HTMLElement} */
-export function reportView(report) {
-  const rows = unwrapped(report.trim()).map(({ indent, label, text }) => {
+/** The page has no files, and shows the scenario below the report. @param {string} report */
+const withoutFileNames = (report) =>
+  report.replace(/^ {2}\((?:\S+\.raft|saved scenario), (line \d+)\)$/gm, '  ($1 of the scenario)');
+
+/**
+ * Turns the references to the book into links, which open a new tab like those of the task.
+ * @param {string} text
+ * @param {Record<string, string>} links addresses, by the words that refer to them
+ * @returns {(string | HTMLElement)[]}
+ */
+export function withLinks(text, links) {
+  return text.split(/(chapter \d+(?:, "[^"]+")?|"Your own Raft: [^"]+")/).map((part) =>
+    (Object.hasOwn(links, part) ? h('a', { href: links[part], target: '_blank' }, part) : part));
+}
+
+/** @param {string} report @param {Record<string, string>} links @returns {HTMLElement} */
+export function reportView(report, links) {
+  const rows = unwrapped(withoutFileNames(report).trim()).map(({ indent, label, text }) => {
     const kind = /^[{[]| {2}/.test(text) ? 'own-verbatim' : indent || label ? '' : 'own-lead';
-    return [label ? h('b', {}, label) : null, h('span', { class: kind }, `${text}\n`)];
+    const content = h('span', { class: kind }, withLinks(`${text}\n`, links));
+    return [label ? h('b', {}, label) : null, content];
   });
   return h('div', { class: 'own-report' }, rows.flat());
 }

@@ -3,13 +3,15 @@
 import { h } from '../../../code/web/drawing/html.js';
 import { button, nameOf, scrollBox, signs, titleOf, withCode } from './controls.js';
 import { outcomeOf } from './progress.js';
-import { reportView } from './report_view.js';
+import { reportView, withLinks } from './report_view.js';
 
 /** @typedef {import('./types.js').Task} Task */
 /** @typedef {import('./types.js').Verdict} Verdict */
 
 export class Results {
   root = scrollBox('div', 'own-result', 'Result');
+  /** @type {Record<string, string>} The addresses of the sections that reports refer to. */
+  links = {};
   #old = h('p', { class: 'own-old', hidden: true },
     'This result is for older code. Press Run to check your changes.');
   #watch = button('Watch this run', () => this.#on.watch());
@@ -67,12 +69,17 @@ export class Results {
       line && button(`Go to line ${line}`, () => this.#on.goTo(line)),
     ].filter(Boolean);
     const lines = script?.trimEnd().split('\n').map((text) => h('li', {}, text));
-    const runName = run?.replace(/^.*\//, '');
+    const title = /^title "(.+)"/m.exec(script ?? '')?.[1];
+    // A run is named after its file, as in "levels/02-re-election/06-split-vote.raft with seed 3".
+    const runName = run?.replace(/^(?:.*\/)?0?(\d+)-[\w-]+\.raft/,
+      (_, number) => (title ? `"${title}"` : `scenario ${number}`));
+    const adviceText = withCode(advice ?? '').flatMap((part) =>
+      (typeof part === 'string' ? withLinks(part, this.links) : [part]));
     return [
       actions.length > 0 && h('p', { class: 'own-actions' }, actions),
-      report && reportView(report),
+      report && reportView(report, this.links),
       ahead && h('p', {}, withCode('In the starter file, that list is `FEATURES`.')),
-      advice && h('p', { class: 'own-advice' }, h('b', {}, 'Advice. '), withCode(advice)),
+      advice && h('p', { class: 'own-advice' }, h('b', {}, 'Advice. '), adviceText),
       lines
         ? h('details', { class: 'own-run' }, h('summary', {}, `The scenario: ${runName}`),
           h('ol', {}, lines))

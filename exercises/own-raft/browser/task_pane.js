@@ -9,7 +9,7 @@ export class TaskPane {
   task = scrollBox('div', 'own-task own-prose', 'Task');
   protocol = scrollBox('div', 'own-protocol own-prose', 'Protocol');
   #otherStarter = h('p', { class: 'own-old' }, "This step uses the starter file's this.state and " +
-    'this.peers, which your code may not have. To follow it, press Export and then Reset.');
+    'this.peers, which your code may not have. To follow it, press Reset. You can switch back.');
   #templates;
   #steps;
   #progress;

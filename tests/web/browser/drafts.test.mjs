@@ -2,55 +2,16 @@
 // storage that is disabled or full.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 
 import { faultsOf } from './access.mjs';
-import { book, inBook, source, visit } from './pages.mjs';
+import {
+  backups, click, codeIn, downloaded, editor, field, fileOf, fillStorage, go, imported, list,
+  pageOf, secondTab, setCode, solution, split, stored,
+} from './drafts.mjs';
+import { book, inBook, visit } from './pages.mjs';
 
-const list = 'docs/exercises.html';
-const editor = 'exercises/own-raft/own-raft.html';
-const pageOf = (name) => `exercises/${name}/exercise.html`;
 const figure7 = '04-safety/07-figure-7';
-const split = '02-election/03-split-vote';
-const solution = readFileSync(join(source, 'exercises', split, 'solution/task.raft'), 'utf8');
-
-const go = (page, path) => page.goto(pathToFileURL(join(book, path)).href);
-const click = (page, name) => page.getByRole('button', { name, exact: true }).click();
-const field = (page) => page.getByLabel('Your scenario');
-const backups = (page) => page.locator('.desk-backup pre').allTextContents();
-const stored = (page, name) =>
-  page.evaluate((key) => JSON.parse(localStorage['raft-exercises'])[key], name);
-const fileOf = (exercises, more) => ({ 'raft-exercises': 1, exercises, ...more });
-const codeIn = (page) => page.$eval('.CodeMirror', (view) => view.CodeMirror.getValue());
-const setCode = (page, text) =>
-  page.$eval('.CodeMirror', (view, value) => view.CodeMirror.setValue(value), text);
-
-async function downloaded(page, button = 'Export progress') {
-  const [download] = await Promise.all([page.waitForEvent('download'), click(page, button)]);
-  return JSON.parse(readFileSync(await download.path(), 'utf8'));
-}
-
-/** Returns the status and the questions, each of which gets `answer`. */
-async function imported(page, file, answer = 'accept') {
-  await go(page, list);
-  const questions = [];
-  const reply = (dialog) => questions.push(dialog.message()) && dialog[answer]();
-  page.on('dialog', reply);
-  await page.locator('input[type=file]').setInputFiles(
-    { name: 'a.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(file)) });
-  const status = await page.locator('.exercise-keeping [role=status]:not(:empty)').innerText();
-  page.off('dialog', reply);
-  return { status, questions };
-}
-
-async function secondTab(page, before) {
-  const tab = await page.context().newPage();
-  await before?.(tab);
-  await tab.goto(page.url());
-  return tab;
-}
 
 /** As in a tab that the browser has frozen. */
 const missEvents = (page) => page.addInitScript(() =>
@@ -66,16 +27,6 @@ const blockStorage = (page) => page.addInitScript(() => {
   addEventListener('error', (event) => {
     if (!event.error.stack.includes('exercises/page.js')) event.preventDefault();
   });
-});
-
-const fillStorage = (page) => page.evaluate(() => {
-  for (let size = 1 << 23; size >= 1; size >>= 1) {
-    try {
-      localStorage.filler = (localStorage.filler ?? '') + 'x'.repeat(size);
-    } catch {
-      // A smaller piece may still fit.
-    }
-  }
 });
 
 const warnsBeforeLeaving = (page) =>
@@ -112,7 +63,6 @@ inBook('a solved exercise in a file does not replace a draft, and both can be us
     await click(page, 'Switch to this version');
     assert.equal(await field(page).inputValue(), solution);
     assert.deepEqual(await backups(page), ['# draft']);
-    page.once('dialog', (dialog) => dialog.accept());
     await page.getByText('Another version of your answer').click();
     await click(page, 'Delete');
     assert.deepEqual(await stored(page, split), { solved: '2026-12-20', mine: solution });

@@ -97,7 +97,8 @@ inBook('Play shows the error in a scenario, and the box numbers its line', pageO
     await field.fill(`${text}# ${'a comment that wraps '.repeat(12)}\ndeliver S1→S4`);
     await page.locator('.desk-play').tap();
     await checked(page, 'Not yet');
-    assert.match(await says(page).innerText(), new RegExp(`:${line}:.*write '->'`, 's'));
+    assert.match(await says(page).innerText(),
+      new RegExp(`^Line ${line}, column \\d+: .*write '->'`, 'ms'));
     assert.equal(await page.locator('.exercise-desk .raft-playground').count(), 0);
     const numbered = page.locator('.desk-lines span');
     assert.equal(await numbered.count(), line);
@@ -124,6 +125,22 @@ inBook('a bug is hunted on a phone', pageOf(yeses), phone, async (page) => {
   await checked(page, 'Solved');
   assert.match(await says(page).innerText(), /Vote Stability is violated/);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+});
+
+inBook("the checker's messages name no file", pageOf(yeses), {}, async (page) => {
+  const file = /\.(raft|md|txt|h|cpp)\b|code\//;
+  const check = async (text, verdict, expected) => {
+    await page.getByLabel('Your scenario').fill(text);
+    await page.getByRole('button', { name: 'Check' }).click();
+    await checked(page, verdict);
+    assert.match(await says(page).innerText(), expected);
+    assert.doesNotMatch(await says(page).innerText(), file);
+  };
+  await check('servers 3\nexpect leader\n', 'Not yet', /^Line 2, column \d+: expected/m);
+  await check(solutionOf(yeses, 'hunt.raft').replace(/^title .*/m, ''), 'Solved', /^In \w/m);
+  await check('qqqqqqqq\n', 'Not yet', /The scenario reference lists/);
+  await says(page).getByRole('link').click();
+  await page.waitForURL(`file://${join(book, 'docs/scenario-language.html')}`);
 });
 
 inBook('the page stands still once a field has the focus', pageOf(yeses), phone, async (page) => {

@@ -69,7 +69,9 @@ const setCode = (page, text) =>
   page.$eval('.CodeMirror', (view, value) => view.CodeMirror.setValue(value), text);
 const status = (page) => page.textContent('.own-status');
 const report = (page) => page.textContent('.own-report');
-const words = (text) => text.trim().split(/\s+/).join(' '); // the page wraps reports anew
+// The page wraps reports anew, and leaves out the scenario's file.
+const words = (text) => text.trim().split(/\s+/).join(' ')
+  .replace(/\((?:\S+\.raft|saved scenario), (line \d+)\)/, '($1 of the scenario)');
 const menu = (page) => page.getByLabel('Level', { exact: true });
 const score = (page) => page.textContent('.own-score');
 const markedLine = async (page) =>
@@ -352,6 +354,72 @@ inEditor('advice appears only if it is about the rule that the report names', {}
   assert.match((await advice()).join(), /whenever you grant a vote/);
 });
 
+inEditor('level 2 fails a deposed leader that keeps its old deadline', {}, async (page) => {
+  const level1 = laterSteps.flat().reduce((text, [place, code]) =>
+    replaced(text, place, `${code}\n${place}`), onTimeout(firstLines));
+  const level2 = replaced(replaced(level1, '// Set this.reply.wakeAt',
+    'Object.assign(this.state, { currentTerm: saved.currentTerm, votedFor: saved.votedFor });\n//'),
+  'get peers()', `save() {
+    this.reply.save = { currentTerm: this.state.currentTerm, votedFor: this.state.votedFor };
+  }
+  get peers()`).replace(/\/\* (stepped down|voted|started) \*\//g, '$& this.save();');
+  const noRestart =
+    replaced(solution, 'if (this.role === "leader") this.resetElectionTimer();', '');
+  const wrong = {
+    "its next heartbeat's": replaced(level2, `${timer}\n/* stepped down`, '/* stepped down'),
+    "its election's, with pre-vote": noRestart,
+  };
+  for (const [name, code] of Object.entries(wrong)) {
+    await run(page, code, 2);
+    assert.match(await report(page), /"Election timer".*ms after it stepped down/s, name);
+    assert.match(await page.textContent('.own-advice'), /whenever a leader becomes a follower/);
+  }
+  const correct = {
+    'restarts it when it steps down': level2,
+    'restarts it with each heartbeat': replaced(noRestart, '  sendHeartbeats() {',
+      '  sendHeartbeats() { this.resetElectionTimer();'),
+    'keeps it running while it leads': replaced(noRestart, '  checkTimers() {', `  checkTimers() {
+      if (this.role === "leader" && this.now >= this.electionDeadline) this.resetElectionTimer();`)
+      .replace('this.quorumDeadline, changeDeadline', '$&, this.electionDeadline'),
+  };
+  for (const [name, code] of Object.entries(correct)) {
+    for (const level of [2, 3]) {
+      await run(page, code, level);
+      assert.equal(await status(page), `Level ${level}: passed.`, name);
+    }
+  }
+});
+
+inEditor("a report's references are links, and it names no file", {}, async (page, host) => {
+  const result = () => page.textContent('.own-result');
+  await run(page, starter, 1);
+  assert.match(await result(), /\(line \d+ of the scenario\).*"The first election" with seed 1/s);
+  assert.doesNotMatch(await result(), /\.raft/);
+  await run(page, onTimeout('throw 1;'), 1);
+  assert.match(await result(), /During scenario 1 with seed 1/);
+  await run(page, starter, 17);
+  assert.deepEqual(await page.$$eval('.own-report a', (all) => all.map((a) => a.href)),
+    ['chapters/08-compaction/chapter.html', 'exercises/own-raft/snapshots.html']
+      .map((file) => host.url + file));
+  await run(page, replaced(solution, 'canVote && this', 'this'), 1);
+  const link = page.getByRole('link', { name: 'chapter 2, "One vote per term"' });
+  assert.equal(await link.evaluate((one) => one.href),
+    `${host.url}chapters/02-election/chapter.html#one-vote-per-term`);
+
+  const links = JSON.parse(await page.getAttribute('.own-editor', 'data-links'));
+  const rules = readFileSync(join(source, 'exercises/own-raft/battery/obligations.cpp'), 'utf8');
+  const sections = [...rules.matchAll(/\{"[^"]+", \d+, (\d+),.*?"([^"]+)"\},/gs)];
+  assert.ok(sections.length > 70);
+  for (const [, chapter, title] of sections) {
+    assert.ok(links[`chapter ${chapter}, "${title}"`], title);
+  }
+  for (const address of Object.values(links)) {
+    const [file, id] = address.split('#');
+    const html = readFileSync(join(folder, path, '..', file), 'utf8');
+    assert.ok(!id || html.includes(` id="${id}"`), address);
+  }
+});
+
 inEditor("a failure is accessible, and the player shows its run", {}, async (page) => {
   await run(page, replaced(solution, 'canVote && this', 'this'), 1);
   await button(page, 'Show hint 1 of 3').click();
@@ -489,6 +557,21 @@ test('a second tab follows the first, so it cannot save older code', { skip }, (
     await other.goto(page.url());
     await setCode(page, '// mine');
     await other.locator('.CodeMirror-line').filter({ hasText: '// mine' }).waitFor();
+  }));
+
+test('a second tab keeps its cursor and its place while it follows', { skip }, () =>
+  visit(join(folder, path), { under: folder }, async (page) => {
+    await setCode(page, solution);
+    const other = await page.context().newPage();
+    await other.goto(page.url());
+    const place = () => other.$eval('.CodeMirror', ({ CodeMirror: view }) =>
+      [view.getCursor().line, view.getCursor().ch, view.getScrollInfo().top > 1000]);
+    await other.$eval('.CodeMirror', ({ CodeMirror: view }) => view.setCursor(240, 4));
+    assert.deepEqual(await place(), [240, 4, true]);
+    await setCode(page, `// mine\n${solution}`);
+    await other.waitForFunction(() =>
+      document.querySelector('.CodeMirror').CodeMirror.getLine(0) === '// mine');
+    assert.deepEqual(await place(), [241, 4, true]);
   }));
 
 inEditor('the reader is told when the storage is full', {}, async (page) => {

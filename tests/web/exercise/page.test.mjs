@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { withoutFileNames } from '../../../code/web/exercise/checker_output.js';
+import { movedOffset } from '../../../code/web/exercise/moved_offset.js';
 import { asFile, fromFile, joined, ownRaftIn, today } from '../../../code/web/exercise/progress.js';
 import { answered, answersIn } from '../../../code/web/exercise/sheet.js';
 
@@ -58,6 +60,29 @@ test('of what was done in two places nothing is lost', () => {
   assert.deepEqual(joined(there, here), both);
   assert.deepEqual(joined(both, here), both);
   assert.deepEqual(joined(undefined, here), here);
+});
+
+test('of two answers that passed, the second becomes a backup', () => {
+  assert.deepEqual(joined({ mine: 'a', passing: 'b' }, { mine: 'a', passing: 'c' }),
+    { mine: 'a', passing: 'b', backups: ['c'] });
+  assert.deepEqual(joined({ mine: 'a' }, { passing: 'c' }), { mine: 'a', passing: 'c' });
+});
+
+test("a cursor stays beside its text when another tab's edit arrives", () => {
+  for (const [before, after] of [
+    ['ab|cd', 'xab|cd'], ['ab|cd', 'ab|cdx'], ['ab|cd', 'b|cd'], ['ab|cd', 'xb|cy'],
+    ['aa|', 'a|'], ['abcd|e', 'x|'], ['|', '|x'],
+  ]) {
+    const texts = [before, after].map((text) => text.replace('|', ''));
+    assert.equal(movedOffset(...texts, before.indexOf('|')), after.indexOf('|'), after);
+  }
+});
+
+test("a violation's report loses the file of a disabled rule", () => {
+  const rule = 'Disabled rule (persist-log):\n  A server saves its log.';
+  const place = '\n  See "// rule: persist-log" in\n  code/plain/safety/raft.h.';
+  assert.equal(withoutFileNames(`${rule}${place}\n\nRun: task.raft. Seed: 1.`),
+    `${rule}\n\nSeed: 1.`);
 });
 
 test('a day is written as the tutor writes it', () => {
