@@ -29,7 +29,11 @@ Json words_of(std::span<const ScenarioWord> words) {
 std::string catalogue_state() {
   Json state{{"nodes", Json::array()}};
   for (const std::string& name : node_names()) {
-    state["nodes"].push_back({{"name", name}, {"rules", rules_of(name)}});
+    const NodeType& node = **find_node_type(name);
+    state["nodes"].push_back({{"name", name},
+                              {"rules", rules_of(name)},
+                              {"library", node.is_library},
+                              {"snapshots", node.makes_snapshots}});
   }
   state["invariants"] = Json::array();
   for (const char* name : invariant_names()) state["invariants"].push_back(name);

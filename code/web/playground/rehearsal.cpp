@@ -35,6 +35,11 @@ Kind kind_of(const Performed& performed, bool go_on) {
   return passed_over || performed.statement.tolerant ? Kind::done : kind;
 }
 
+Beat beat_of(const Performed& performed, std::size_t line, bool go_on) {
+  const Kind kind = kind_of(performed, go_on);
+  return {line, kind, performed.events, kind == Kind::refused ? performed.outcome.message : ""};
+}
+
 // All that a run has to say of what it could not do.
 std::vector<Diagnostic> troubles_of(const ScenarioRun& run) {
   std::vector<Diagnostic> all = run.failures();
@@ -60,8 +65,7 @@ Rehearsal::Rehearsal(std::string_view text, Session session, Mistakes failures,
     : overrides_(overrides), session_(std::move(session)), failures_(std::move(failures)) {
   for (const std::string_view line : lines_of(text)) lines_.emplace_back(line);
   for (const Performed& performed : session_.performed()) {
-    beats_.push_back(
-        {performed.statement.line, kind_of(performed, overrides_.go_on), performed.events});
+    beats_.push_back(beat_of(performed, performed.statement.line, overrides_.go_on));
   }
   if (stage().violation() || has_failed()) {
     write_out_blocks();
@@ -124,7 +128,12 @@ std::expected<void, Diagnostic> Rehearsal::perform(const Statement& statement) {
                    fmt::format("the run has ended: {} is violated", stage().violation()->invariant),
                    "step back to before the violation to try something else"));
   }
+  const ServerSet servers = stage().servers();
   const StatementOutcome outcome = session_.perform(statement);
+  if (outcome.kind == Kind::refused && !statement.tolerant && stage().servers() != servers) {
+    session_.undo();
+    return std::unexpected(mistake_in(statement, file_name, outcome.message, ""));
+  }
   if (outcome.kind == Kind::failed && !statement.tolerant) {
     session_.undo();
     return std::unexpected(mistake_in(statement, file_name, outcome.message, outcome.hint));
@@ -150,8 +159,7 @@ void Rehearsal::keep() {
 }
 
 void Rehearsal::note_last(std::size_t line) {
-  const Performed& last = session_.performed().back();
-  beats_.push_back({line, kind_of(last, false), last.events});
+  beats_.push_back(beat_of(session_.performed().back(), line, false));
   running_on_ = false;
 }
 
@@ -200,9 +208,11 @@ std::expected<bool, Diagnostic> Rehearsal::advance_to_event(VirtualTime limit) {
 
 // ---- going back
 
-// Only the last one can have failed, so that the run ended there.
+// Only the last one can have failed, so that the run ended there. So does a rejection
+// that no `expect refused` follows.
 bool Rehearsal::has_failed() const {
-  return !beats_.empty() && beats_.back().kind == Kind::failed && !stage().violation();
+  if (beats_.empty() || stage().violation()) return false;
+  return beats_.back().kind == Kind::failed || beats_.back().kind == Kind::refused;
 }
 
 void Rehearsal::forget_failure() {

@@ -19,7 +19,8 @@ namespace raft {
 struct Beat {
   std::size_t line = 0;  ///< where it stands in the text, from 1
   StatementOutcome::Kind kind = StatementOutcome::Kind::done;
-  std::size_t events = 0;  ///< how many events the trace had after it
+  std::size_t events = 0;    ///< how many events the trace had after it
+  std::string refusal = {};  ///< if a server rejected the line: which one, and why
 };
 
 /// A scenario and its run, up to now. A regular value. Not for use from two threads at once.
@@ -34,7 +35,8 @@ class Rehearsal {
 
   /// Adds a line and performs it. If it cannot be read or performed nothing happens, and the
   /// mistake says why. A refusal is no mistake: `expect refused` is added behind the line. Nor is a
-  /// broken invariant, behind which `expect violation` is added; then the run has ended.
+  /// broken invariant, behind which `expect violation` is added; then the run has ended. But a
+  /// rejected membership change that has started a new server is a mistake, so no server is left.
   std::expected<void, Diagnostic> act(std::string_view line);
 
   /// Lets this much time pass, at least a microsecond; one `run` after another becomes one line.

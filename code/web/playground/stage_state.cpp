@@ -122,6 +122,7 @@ std::string stage_state(const Stage& stage) {
   const NetworkModel& network = stage.network_model();
   Json state{{"time", stage.now().count()}, {"events", stage.trace().events.size()}};
   state["leader"] = stage.leader() ? Json(to_string(*stage.leader())) : Json();
+  state["snapshots"] = stage.setup().node->makes_snapshots;
   state["servers"] = Json::array();
   for (const ServerId id : stage.servers()) state["servers"].push_back(server_state(stage, id));
   state["flights"] = Json::array();
@@ -150,6 +151,7 @@ std::string lines_state(const Rehearsal& rehearsal) {
   for (const Beat& beat : rehearsal.beats()) {
     state["beats"].push_back(
         {{"line", beat.line}, {"kind", kind_text(beat.kind)}, {"events", beat.events}});
+    if (!beat.refusal.empty()) state["beats"].back()["refusal"] = beat.refusal;
   }
   return state.dump();
 }

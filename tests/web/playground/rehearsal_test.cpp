@@ -105,6 +105,24 @@ TEST(Rehearsal, ARefusalIsExpectedInTheNextLine) {
   expect_text_tells_it(rehearsal);
 }
 
+TEST(Rehearsal, ARejectedAddStartsNoServer) {
+  Rehearsal rehearsal = open(elected + "add S4\n");
+  const std::string before = trace_of(rehearsal);
+  const auto added = rehearsal.act("add S5");
+  ASSERT_FALSE(added);
+  EXPECT_EQ(added.error().message, "S1 rejected the request: change in progress");
+  EXPECT_EQ(trace_of(rehearsal), before);
+  expect_text_tells_it(rehearsal);
+}
+
+TEST(Rehearsal, AnUnexpectedRejectionEndsTheRunLikeAFailure) {
+  Rehearsal rehearsal = open(elected + "propose S2 x=1\ncrash S3\n");
+  EXPECT_EQ(rehearsal.beats().back().refusal, "S2 rejected the request: not leader");
+  ASSERT_TRUE(rehearsal.advance(1ms));
+  EXPECT_EQ(rehearsal.text(), elected + "run 1ms\n");
+  expect_text_tells_it(rehearsal);
+}
+
 TEST(Rehearsal, ABrokenInvariantIsExpectedInTheNextLineAndEndsTheRun) {
   Rehearsal rehearsal = open(
       "node raft without persist-vote\ntimeout S1\ndrop S1->S3\n"
