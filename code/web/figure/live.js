@@ -55,6 +55,7 @@ export class Live {
     if (!this.isOpen) return true; // the button says why
     const { playground } = this.stage;
     playground.open(text, 'shared link', { described });
+    if (playground.rehearsal.isUnreadable) return true; // the playground shows the error
     const moment = readMoment(address.split('&at=')[1], playground.rehearsal.model);
     if (!moment) return false;
     playground.goTo(moment.n);

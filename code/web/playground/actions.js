@@ -84,6 +84,13 @@ export function serverActions(server, state, stage) {
           'Fire the election timeout, so that this server starts an election',
           acts,
         ),
+    action(
+      'Snapshot',
+      `compact ${name}`,
+      's',
+      'Take a snapshot of the applied state, so that the log can be compacted',
+      acts && (!stage.snapshots || server.applied > server.snapshot), // or the rejection explains
+    ),
     action('Isolate', `isolate ${name}`, 'i', 'Cut every link to and from this server', true),
     member
       ? action(

@@ -6,13 +6,16 @@
 import { h } from '../drawing/html.js';
 import { momentText, noSuchMoment, readMoment } from '../drawing/moment.js';
 import { ask, share } from '../drawing/sharing.js';
+import { notRunText } from './rejection.js';
 import { fragmentOf, plainFragmentOf } from './share.js';
 
 export async function shareMoment(playground) {
   const { rehearsal, choice } = playground;
   playground.goTo(rehearsal.n); // stops it
   const scenario = await fragmentOf(rehearsal);
-  share((question) => `${scenario}&at=${momentText({ n: rehearsal.n, choice, question })}`);
+  const note = rehearsal.isUnreadable &&
+    `${notRunText(rehearsal)} The link opens the text with this error, and no moment.`;
+  share((question) => `${scenario}&at=${momentText({ n: rehearsal.n, choice, question })}`, note);
 }
 
 /** A link from a small playground to the full one at `url`, with the same scenario and moment. */
@@ -30,6 +33,10 @@ export function linkToFull(url, playground) {
 /** Goes to the moment that the address names; its scenario is open already. */
 export function openMoment(playground) {
   const [, named] = location.hash.split('&at=');
+  // The editor must stay visible, and the moment belongs to another text.
+  if (playground.rehearsal.isUnreadable) {
+    return ask(playground.root, new URLSearchParams(named).get('ask'));
+  }
   const moment = named === undefined ? undefined : readMoment(named, playground.rehearsal.model);
   ask(playground.root, moment?.question, () => playground.showAllPanes(true));
   if (moment === null) playground.settings.warn(noSuchMoment);

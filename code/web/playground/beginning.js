@@ -25,7 +25,14 @@ export function withBeginning(text, line) {
  * The scenario `text`, with the settings that the user has chosen in `current`.
  * @type {(text: string, current: string) => string}
  */
-export function withSettingsOf(text, current) {
+export const withSettingsOf = (text, current) =>
+  chosenSettings(text, current).reduce((result, line) => withBeginning(result, line), text);
+
+/**
+ * The lines of `current` with settings that the scenario `text` does not have.
+ * @type {(text: string, current: string) => string[]}
+ */
+export function chosenSettings(text, current) {
   const own = new Set(text.split('\n'));
   const lines = current.split('\n');
   const end = lengthOfBeginning(lines);
@@ -33,9 +40,15 @@ export function withSettingsOf(text, current) {
   const isSetting = (line, i) => (i < end
     ? ['servers', 'node', 'seed', 'network'].includes(verbOf(line))
     : networks.some(([, network]) => network === line));
-  return lines.filter((line, i) => isSetting(line, i) && !own.has(line))
-    .reduce((result, line) => withBeginning(result, line), text);
+  return lines.filter((line, i) => isSetting(line, i) && !own.has(line));
 }
+
+/**
+ * The setup statement with this verb, without its comment; empty if there is none.
+ * @type {(text: string, verb: string) => string}
+ */
+export const settingIn = (text, verb) =>
+  text.split('\n').find((line) => verbOf(line) === verb)?.replace(/#.*/, '').trim() ?? '';
 
 /** @type {(lines: string[]) => number} */
 function lengthOfBeginning(lines) {

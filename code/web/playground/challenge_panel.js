@@ -5,7 +5,9 @@
 
 import { h } from '../drawing/html.js';
 import { say } from '../drawing/svg.js';
+import { withoutFileNames } from '../exercise/checker_output.js';
 import { bookLink } from './book_link.js';
+import { withPageTitle } from './rejection.js';
 
 const instructions = 'Timers fire and messages arrive only when you say so. ' +
   'Click a server or a message.';
@@ -57,7 +59,8 @@ export class ChallengePanel {
     const { solved, remarks } = this.grade(this.current.exercise, text);
     const goals = remarks.filter(({ kind }) => kind in marks);
     const met = goals.filter(({ kind }) => kind === 'right').length;
-    const errors = remarks.filter(({ kind }) => !(kind in marks)).map(({ says }) => says);
+    const errors = remarks.filter(({ kind }) => !(kind in marks))
+      .map(({ says }) => withPageTitle(withoutFileNames(says)));
     const progress = errors.join(' ') || `${met} of ${goals.length} conditions are met.`;
     this.solved = solved;
     say(this.status, solved ? 'Solved!' : progress);

@@ -5,8 +5,7 @@ import { light, listedLines, listingOf } from '../step_panel/listings.js';
 import { StepPanel } from '../step_panel/step_panel.js';
 import { eventsFor, selectedStep } from './selected_step.js';
 
-const notRecorded = 'Only Raft nodes record their code. The servers of chapter 1 are in ' +
-  'code/sim/background/naive_replication.cpp.';
+const notRecorded = 'Only Raft nodes record their code. Chapter 1 describes these servers.';
 
 export class CodePane {
   constructor() {

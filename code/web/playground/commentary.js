@@ -5,6 +5,7 @@
 import { milliseconds, sentence } from '../drawing/words.js';
 import { captionStops } from './caption_stops.js';
 import { currentCaption } from './expiry.js';
+import { obstacleOf } from './rejection.js';
 import { withdrawn } from './script.js';
 import { suggestion } from './suggestion.js';
 
@@ -23,8 +24,9 @@ export function say(playground, state, moment) {
   const plays = playground.clock.running;
   const began = rehearsal.n > rehearsal.beginning;
   const sentences = playground.narrator.upTo(playback.n);
-  const isPaused = !plays && !state.violation && !playground.challenges.current;
-  const { error } = playground;
+  const obstacle = obstacleOf(rehearsal);
+  const isPaused = !plays && !state.violation && !playground.challenges.current && !obstacle;
+  const error = playground.error || obstacle;
   playground.panels.show({
     caption: caption(playground, state, sentences),
     now: error || news(playground, state, sentences),
@@ -34,7 +36,7 @@ export function say(playground, state, moment) {
     place: `${playback.n} / ${rehearsal.length}`,
     speed: playback.speed,
     plays,
-    begins: !plays && !began && !rehearsal.atEnd,
+    begins: !plays && !began && !rehearsal.atEnd && !obstacle,
     mistakes: mistakes(playground, state),
   });
   const stops = captionStops(rehearsal);
@@ -49,6 +51,8 @@ export function say(playground, state, moment) {
   playground.root.classList.toggle('is-past', !rehearsal.atEnd);
   playground.root.classList.toggle('has-no-captions', !rehearsal.model.last.caption);
   playground.root.classList.toggle('has-no-logs', !playground.hasLogs);
+  const hasSnapshots = [...state.servers.values()].some(({ snapshot }) => snapshot > 0);
+  playground.root.classList.toggle('has-snapshots', hasSnapshots);
   playground.root.classList.toggle('is-solved', playground.challenges.solved);
 }
 
@@ -66,7 +70,7 @@ function caption(playground, state, sentences) {
   if (isTask && !state.violation) return state.caption.text;
   const caption = state.caption ? currentCaption(rehearsal) : openingCaption(playground)?.text;
   if (caption) return caption;
-  if (!playground.isSimple) return '';
+  if (!playground.isSimple || obstacleOf(rehearsal)) return '';
   // Following a suggestion would discard the rest of the script.
   if (state.n < rehearsal.scripted) {
     const advice = playground.clock.running ? 'Watch it play' : 'Press ▶ to play it';
@@ -137,8 +141,8 @@ export function openingCaption(playground) {
  * @param {any} state
  */
 function mistakes(playground, { violation }) {
-  const { bug, mistakes } = playground.rehearsal;
-  return bug && violation ? [] : mistakes.filter(({ said }) => !said);
+  const { bug, mistakes, isUnreadable } = playground.rehearsal;
+  return bug && violation && !isUnreadable ? [] : mistakes.filter(({ said }) => !said);
 }
 
 // A caption is above the ring already, and a met expectation has its check mark in the editor.

@@ -4,15 +4,20 @@
  */
 
 import { h } from '../drawing/html.js';
+import { difference, TextHistory } from './text_history.js';
 
 const pause = 450; // milliseconds without a key, after which the text is run
 // As page.css has them, in pixels.
 const [oneLine, widestLetter, margins] = [19, 7.7, 20];
 
 export class Editor {
-  /** `edited` hears the text, `goToLine` the number of a line. */
-  constructor({ edited, goToLine }) {
-    this.edited = edited;
+  /**
+   * `typed` gets the texts before and after each input, `edited` a text to run and its origin
+   * (text_history.js), and `goToLine` the number of a line.
+   */
+  constructor({ typed, edited, goToLine }) {
+    Object.assign(this, { typed, edited, history: new TextHistory() });
+    this.version = null; // the text as of the last input or write
     this.shown = null;
     this.drawn = []; // what each line looks like
     this.gutter = h('div', { class: 'gutter' });
@@ -22,6 +27,7 @@ export class Editor {
       autocapitalize: 'off',
       autocomplete: 'off',
       'aria-label': 'Scenario text',
+      beforeinput: (event) => this.#beforeInput(event),
       input: () => this.#typed(),
       scroll: () => this.#scrolled(),
       keydown: (event) => this.#key(event),
@@ -33,6 +39,10 @@ export class Editor {
       const line = event.target.closest('[data-line]');
       if (line) goToLine(Number(line.dataset.line));
     });
+    // Any other control must find the latest text, even before the pause is over.
+    for (const type of ['click', 'change', 'keydown']) {
+      document.addEventListener(type, ({ target }) => target !== this.area && this.run(), true);
+    }
   }
 
   get text() {
@@ -40,11 +50,12 @@ export class Editor {
   }
 
   /** Shows the text of the rehearsal, its lines' fates, the current line and the mistakes. */
-  show({ text, beats, line, mistakes }) {
+  show({ text, origin, beats, line, mistakes }) {
+    if (!this.typing) this.#replace({ text, origin });
+    else if (text === this.text) this.version.origin = origin;
     const key = JSON.stringify([beats.map((beat) => beat.kind), line, mistakes, text]);
     if (key === this.shown) return;
     this.shown = key;
-    if (this.area.value !== text && !this.typing) this.area.value = text;
     this.#draw(beats, line, mistakes);
     const place = `${line} ${this.drawn.length}`;
     if (document.activeElement === this.area || place === this.followed) return;
@@ -52,9 +63,52 @@ export class Editor {
     this.#follow(line);
   }
 
+  // ---- replacing the text
+
+  // The run's text takes the place of the editor's, which undo brings back.
+  #replace(version) {
+    const before = this.version;
+    this.#write(version);
+    if (!before || before.text === this.text) return;
+    const isClock = withoutLastRun(before.text) === withoutLastRun(this.text);
+    this.history.record(before, isClock ? 'clock' : null);
+  }
+
+  // The only place that sets the field's text.
+  #write({ text, origin }) {
+    const normalized = text.replace(/\r\n?/g, '\n'); // as a textarea does
+    if (this.text !== normalized) this.area.value = normalized;
+    this.version = { text: normalized, origin };
+  }
+
+  /** Undoes (-1) or redoes (1) a change of the text, by the reader or by the playground. */
+  stepHistory(by) {
+    const version = this.history.step(by, this.version);
+    if (!version) return;
+    const { end } = difference(this.text, version.text);
+    this.#write(version);
+    this.area.setSelectionRange(end, end);
+    this.typing = true;
+    this.run();
+  }
+
   // ---- typing
 
+  // The browser's Edit menu, and a phone's undo gesture.
+  #beforeInput(event) {
+    const by = { historyUndo: -1, historyRedo: 1 }[event.inputType];
+    if (!by) return;
+    event.preventDefault();
+    this.stepHistory(by);
+  }
+
   #typed() {
+    const before = this.version;
+    if (this.text === before.text) return; // one insertion may bring an event for each line
+    const isKeystroke = Math.abs(this.text.length - before.text.length) === 1;
+    this.history.record(before, isKeystroke ? 'typing' : null);
+    this.version = { text: this.text, origin: null };
+    this.typed(before.text, this.text);
     this.typing = true;
     this.#draw([], 0, []);
     clearTimeout(this.timer);
@@ -65,9 +119,10 @@ export class Editor {
   run() {
     clearTimeout(this.timer);
     if (!this.typing) return;
-    this.typing = false;
+    this.history.endGroup();
     this.shown = null;
-    this.edited(this.area.value);
+    this.edited(this.text, this.version.origin); // still `typing`, or show() would write old text
+    this.typing = false;
   }
 
   #key(event) {
@@ -152,6 +207,8 @@ export class Editor {
     this.#scrolled();
   }
 }
+
+const withoutLastRun = (text) => text.replace(/^run \d\S*\n(?![^])/m, '').trimEnd();
 
 const signs = { met: '✓', unmet: '✗', wrong: '!', failed: '!' };
 const titles = {

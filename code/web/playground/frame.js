@@ -3,6 +3,7 @@
  */
 
 import { say } from './commentary.js';
+import { currentCaption } from './expiry.js';
 import { menuFor, quickActions } from './main_actions.js';
 import { pastStage, shortRun, stages } from './stages.js';
 import { justLost, timersOf } from './unfinished.js';
@@ -12,6 +13,7 @@ import { valuesOf } from './values.js';
 
 export const prefersStill = matchMedia('(prefers-reduced-motion: reduce)');
 const nothing = () => false;
+const statesLogs = /^expect (log S\d+|S\d+ log) /m;
 
 /** @param {Playground} playground */
 export function draw(playground) {
@@ -35,6 +37,8 @@ export function draw(playground) {
     falling: falling(playground, end),
     selected: choice,
     marksCompared: true,
+    // A scenario that states whole logs, like one from the log checker, is about all their entries.
+    wholeLogs: statesLogs.test(rehearsal.script.text) && currentCaption(rehearsal) !== '',
   });
   if (!playground.isSimple) {
     playground.diagram.show({ n, y: moment.y, lit: null, selected: choice, hides: nothing });
@@ -95,6 +99,7 @@ function drawBeside(playground, state, here, end) {
   const { rehearsal, playback } = playground;
   playground.editor.show({
     text: rehearsal.text,
+    origin: rehearsal.origin,
     beats: rehearsal.beats,
     line: rehearsal.line,
     mistakes: rehearsal.mistakes,

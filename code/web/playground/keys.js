@@ -18,6 +18,7 @@ const moves = [
   ['p', 'pause or resume the server'],
   ['t', 'fire the server’s election timeout'],
   ['b', 'send a heartbeat, if the server is the leader'],
+  ['s', 'take a snapshot'],
   ['r', 'type a command to propose'],
   ['i', 'isolate the server'],
   ['a', 'move the server to the other side of a partition'],
@@ -33,6 +34,7 @@ const moves = [
   ['L', 'run until a leader is elected'],
   ['+', 'add a server'],
   ['/', 'type a scenario statement'],
+  ['Ctrl+Z Ctrl+Shift+Z', 'undo or redo any change to the scenario’s text'],
   ['Esc', 'clear the selection'],
   ['?', 'show this help'],
 ];
@@ -66,6 +68,7 @@ export class Keys {
   }
 
   #heard(event) {
+    if (this.#undoes(event)) return event.preventDefault();
     if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
     // The Scenario menu keeps the focus after a choice, and PageDown would choose again.
     const menus = event.key.startsWith('Page') ? '' : ', select';
@@ -80,6 +83,15 @@ export class Keys {
         : [];
     if (own.includes(event.key)) return;
     if (this.#perform(event)) event.preventDefault();
+  }
+
+  #undoes({ key, ctrlKey, metaKey, altKey, shiftKey, target }) {
+    const by = { z: shiftKey ? 1 : -1, y: ctrlKey ? 1 : 0 }[key?.toLowerCase()];
+    const hasOwnUndo = target.closest?.('input:not([type=range]), dialog');
+    if (!by || !(ctrlKey || metaKey) || altKey || hasOwnUndo) return false;
+    this.playground.pause(); // this brings the editor up to date
+    this.playground.editor.stepHistory(by);
+    return true;
   }
 
   #perform({ key, shiftKey }) {

@@ -23,6 +23,7 @@ export function legend() {
     item('1:command', 'entry from term 1'),
     item('1:no-op', 'empty entry'),
     item('filled', 'committed', true),
+    h('span', { class: 'snapshot-legend' }, h('b', {}, 'boxed'), ' in the snapshot'),
     h('span', {}, '▾ next_index'),
     h('span', {}, h('b', { class: 'is-compared' }, 'framed'), ' being compared'),
     h('span', { class: 'ring-legend is-timer' }, 'election timer'),

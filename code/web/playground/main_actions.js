@@ -42,7 +42,7 @@ export function menuFor(choice, situation) {
   const server = state.servers.get(choice.name);
   if (!server) return null;
   const actions = [
-    ...withKeys(serverActions(server, state, stage), 'ctb'),
+    ...withKeys(serverActions(server, state, stage), stage.snapshots ? 'ctbs' : 'ctb'),
     ...(situation.manual ? [receive(server, state)] : []),
     ...proposals(server, situation),
     ...partitionActions(server.name, state),

@@ -107,6 +107,12 @@ const descriptions = {
   resumed: ({ server }) => `${server} resumes.`,
   joined: ({ server }) => `A new server, ${server}, starts.`,
   change_abandoned: ({ server }) => `${server} abandons the membership change.`,
+  snapshot_taken({ server, snapshot: { last }, log_start: start }) {
+    const taken = `${server} takes a snapshot up to index ${last.index}`;
+    if (start >= last.index) return `${taken}, and discards the entries that it covers.`;
+    const kept = start + 1 < last.index ? `entries ${start + 1} to` : 'entry';
+    return `${taken}. It keeps ${kept} ${last.index} in its log, for slow followers.`;
+  },
   snapshot_installed: ({ server }) => `${server} installs the leader’s snapshot.`,
   link_cut: ({ from, to }) => `Messages from ${from} no longer reach ${to}.`,
   link_mended: ({ from, to }) => `The link from ${from} to ${to} is restored.`,

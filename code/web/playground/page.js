@@ -25,6 +25,7 @@ import { nodeText, withBeginning } from './beginning.js';
 import { bookLink } from './book_link.js';
 import { openModule } from './module.js';
 import { Playground } from './playground.js';
+import { keepAcrossReloads } from './reload.js';
 import { fromBase64, unpacked } from './share.js';
 import { sharedRun } from './shared_run.js';
 import { Trial } from './trial.js';
@@ -83,8 +84,11 @@ async function start(element) {
     const run = shared?.text ? shared : scenarioFor(element.dataset, props);
     const manual = element.dataset.clock === 'manual';
     element.playground = new Playground(element, { ...run, stage, props, layout, full, manual });
-    if (shared?.damaged) element.playground.settings.warn(`${damaged} ${instead}`);
-    else if (shared) showShared(element.playground, shared);
+    // A manual playground is made for one task or one text. Its runs stay under Earlier versions.
+    const id = layout === 'full' ? 'full' : JSON.stringify(run);
+    const isRestored = !manual && keepAcrossReloads(element.playground, id);
+    if (shared?.damaged && !isRestored) element.playground.settings.warn(`${damaged} ${instead}`);
+    else if (shared && !isRestored) showShared(element.playground, shared);
     element.dataset.state = 'ready';
     if (layout === 'full') addEventListener('hashchange', () => openShared(element.playground));
   } catch (error) {

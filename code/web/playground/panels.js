@@ -13,6 +13,7 @@ import { h } from '../drawing/html.js';
 import { say } from '../drawing/svg.js';
 import { speeds } from '../player/playback.js';
 import { fullLegend, legend } from './legend.js';
+import { withPageTitle } from './rejection.js';
 
 const views = {
   acts: ['Actions', 'Actions'],
@@ -167,6 +168,7 @@ export class Panels {
       this.pieces.layout === 'full' ? share : null,
       button('Save', 'Download the scenario, for raft run FILE', this.does.save),
       button('Transcript', 'Download the run as text', this.does.transcript),
+      this.pieces.drafts.menu,
       this.said,
     );
   }
@@ -184,7 +186,7 @@ export class Panels {
           {},
           h('button', place, `line ${line}`),
           ` ${message}`,
-          hint ? h('small', {}, hint) : null,
+          hint ? h('small', {}, withPageTitle(hint)) : null,
         );
       }),
     );

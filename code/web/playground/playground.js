@@ -22,18 +22,20 @@ import { Keys } from './keys.js';
 import { menuFor } from './main_actions.js';
 import { paceOf } from './pace.js';
 import { Rehearsal } from './rehearsal.js';
-import { rejectionOf } from './rejection.js';
+import { notRunText, obstacleOf, rejectionOf } from './rejection.js';
 import { changed, tellAnew } from './run_updates.js';
+import { overriddenNode, replacedSettings } from './setting_changes.js';
 import { stages } from './stages.js';
 import { build } from './wiring.js';
 
 const errorTime = 5000; // milliseconds for which a rejected action is reported
+const standIn = '# An idle cluster.\n'; // runs in place of a scenario that cannot be read
 
 export class Playground {
   constructor(root, { stage, props, text, bug = null, described, layout = 'full', full, manual }) {
     Object.assign(this, { root, stage, props, layout, choice: null, live: false, rejection: null });
     this.startsManual = Boolean(manual);
-    this.opened = { text, label: 'original', bug };
+    this.opened = { text, label: 'original', bug, challenge: null };
     this.clock = new Clock(root, (seconds) => this.#tick(seconds), () => this.inspectsMessage);
     this.rehearsal = new Rehearsal(stage, () => changed(this));
     build(this, stage.catalogue());
@@ -42,17 +44,19 @@ export class Playground {
     returnKeysAfterPointer(root);
     if (layout !== 'full') root.tabIndex = -1; // a click in it, and its keys are heard
     new ResizeObserver(() => this.resized()).observe(root);
-    if (this.rehearsal.open(text, 'original', bug, described)) this.start();
-    else this.#showUnreadable(text);
+    this.#load(described);
   }
 
-  // There is no earlier run to leave on the screen, so an idle cluster stands in.
-  #showUnreadable(text) {
-    const [{ line, message }] = this.rehearsal.mistakes;
-    this.rehearsal.open('servers 3\n');
-    this.showTools(true);
-    this.editor.area.value = text;
-    this.settings.warn(`The scenario has not run. Line ${line}: ${message}.`);
+  // A scenario with an error opens in the editor, where the reader can fix it.
+  #load(described) {
+    const { rehearsal, opened: { text, label, bug } } = this;
+    if (rehearsal.open(text, label, bug, described)) return this.start();
+    const warning = notRunText(rehearsal);
+    this.opened.text = standIn;
+    // If even this fails, the error is the bug's name.
+    if (!rehearsal.open(standIn, label, bug, null, text)) rehearsal.open(standIn, label);
+    this.showScenario();
+    this.settings.warn(warning);
   }
 
   // ---- the page
@@ -91,6 +95,12 @@ export class Playground {
     if (this.panels.areTabs) this.tabTo('acts');
     this.settle();
     return this.acts;
+  }
+
+  /** Makes the Scenario pane visible. */
+  showScenario() {
+    this.showTools(true);
+    this.tabTo('scenario');
   }
 
   /** On a wide screen, shows every pane at once instead of behind tabs. */
@@ -155,11 +165,12 @@ export class Playground {
   /** Performs a line at the moment that is shown. */
   act(line) {
     const { rehearsal } = this;
-    if (!this.live) this.#still();
     this.editor.run();
+    if (!this.live) this.#still();
     this.menu.close();
     this.isStepping = false;
     const done = rehearsal.act(line);
+    if (done) this.drafts.acted(rehearsal);
     this.#report(rejectionOf(line, rehearsal));
     if (rehearsal.violation && rehearsal.atEnd) this.pause();
     this.settle();
@@ -173,6 +184,7 @@ export class Playground {
   }
 
   #reset() {
+    this.editor.run();
     this.#report('');
     this.pause();
     this.select(null);
@@ -181,13 +193,16 @@ export class Playground {
   open(text, label, { bug = null, described = null, challenge = null } = {}) {
     this.#reset();
     if (this.layout === 'full') ask(this.root, null); // the question was about the earlier run
+    const warning = challenge ? '' : replacedSettings(this, text, bug);
+    const hadWork = this.drafts.isIn(this.rehearsal.text);
     this.opened = { text, label, bug, challenge };
     this.challenges.open(challenge);
     this.root.classList.toggle('has-challenge', challenge !== null);
     this.root.classList.remove('shows-code');
     if (challenge) this.showTools(false);
-    if (this.rehearsal.open(text, label, bug, described)) this.start();
-    else this.showTools(true);
+    this.#load(described);
+    if (!this.rehearsal.isUnreadable) this.settings.warn(warning);
+    if (hadWork) this.panels.tell('Your previous scenario is under Earlier versions.');
   }
 
   /** Runs the scenario again, with the same settings. The run so far stays as a branch. */
@@ -195,7 +210,7 @@ export class Playground {
     const { text, label, challenge, at } = this.opened;
     this.#reset();
     // A challenge prescribes its settings.
-    if (challenge) this.rehearsal.retell(text, label, null, this.rehearsal.original);
+    if (challenge) this.rehearsal.retell(text, label, null, this.rehearsal.original, 0);
     else this.rehearsal.restart(label);
     if (at) this.goTo(at);
     this.start();
@@ -206,9 +221,15 @@ export class Playground {
     this.rehearsal.undo();
   }
 
-  edit(text) {
-    this.#still();
-    this.rehearsal.edit(text);
+  /** Runs the editor's text; `origin` is as in rehearsal.js, or null for a new text. */
+  edit(text, origin) {
+    const { rehearsal } = this;
+    const before = rehearsal.branch.text;
+    this.#report('');
+    this.pause();
+    rehearsal.branch.isTyped = true;
+    rehearsal.edit(text, origin ?? {});
+    this.settings.warn(origin ? '' : overriddenNode(rehearsal, before));
     this.draw();
   }
 
@@ -256,6 +277,7 @@ export class Playground {
     this.menu.close(); // it may cover the logs; the selection's values stay
     this.pause();
     this.isStepping = true;
+    if (by > 0 && obstacleOf(this.rehearsal)) return this.showScenario();
     if (by > 0 && this.rehearsal.atEnd) return void this.rehearsal.advanceToEvent();
     const n = this.rehearsal.beside(by);
     if (by > 0) this.playback.glideTo(n);
@@ -272,6 +294,7 @@ export class Playground {
   }
   play() {
     if (this.challenges.current && this.isSimple) return; // there would be no Pause button
+    if (obstacleOf(this.rehearsal)) return this.showScenario();
     const { n, beginning } = this.rehearsal;
     // The opening caption is on screen already, so do not pause for it.
     if (n <= beginning && openingCaption(this)) this.playback.goTo(beginning + 1);
@@ -302,7 +325,8 @@ export class Playground {
     const { rehearsal, playback } = this;
     if (playback.playing) return;
     if (!rehearsal.atEnd) return playback.play();
-    const stopsHere = this.playsScript && (this.isManual || rehearsal.stuck);
+    const stopsHere = (this.playsScript && (this.isManual || rehearsal.stuck)) ||
+      obstacleOf(rehearsal);
     if (stopsHere && rehearsal.stuck) this.showTools(true); // they show the line that failed
     if (stopsHere || rehearsal.violation) return this.pause();
     this.live = true;

@@ -17,12 +17,16 @@
  *     about       title, node, without, servers and seed, as the text says them
  *     bug         a known bug that the node has, whatever the text says; null: none
  *     mistakes    what is wrong with the text or with what was last said; each has line and message
- *     branches    [{ label, text, bug, script, n }], one of which is `branch`
+ *     branches    [{ label, text, bug, script, n, recorded }], one of which is `branch`.
+ *                 `recorded` is as in recorded_lines.js. While an edit cannot be read, it is the
+ *                 branch's `draft`, and `text` there is the last one that ran.
+ *     dropped     the first recorded line that the last change of settings left out, and why
  */
 
 import {Model} from '../drawing/model.js';
 import {parseLine} from '../drawing/trace.js';
 import {withSettingsOf} from './beginning.js';
+import {carriedOver, isStuck, recordedIn} from './recorded_lines.js';
 import {commonLength, endOfActions, eventsAsIntended, Script} from './script.js';
 
 const patience = 10_000_000;  // microseconds that are worth waiting for something to happen
@@ -47,7 +51,15 @@ export class Rehearsal {
   }
   /** Whether a line could not be performed, and the run ended there. */
   get stuck() {
-    return this.beats.at(-1)?.kind === 'failed';
+    return isStuck(this.beats);
+  }
+  /** Whether the text has an error, so that the model still shows an earlier text's run. */
+  get isUnreadable() {
+    return this.branch?.draft !== undefined;
+  }
+  /** What edit() needs to bring back this run from its text. */
+  get origin() {
+    return {script: this.script, bug: this.bug, recorded: this.branch.recorded};
   }
   /** How many events there are before the first line. */
   get beginning() {
@@ -56,19 +68,24 @@ export class Rehearsal {
 
   /** How many events the captions describe, for a link; null if the text itself shows that. */
   get described() {
+    if (this.isUnreadable) return null;
     const captions = this.model.events.filter(({kind}) => kind === 'caption');
     const until = captions.findLast((caption) => caption.until)?.until ?? 0;
     return captions.length > 0 && until < endOfActions(this.model.events) ? until : null;
   }
 
-  /** Begins with this text. If it cannot be read, what was there stays, and `mistakes` says why. */
-  open(text, label = 'original', bug = null, described = null) {
+  /**
+   * Begins with this text. If it cannot be read, what was there stays, and `mistakes` says why.
+   * A `draft` is a text with an error, which is shown in its place.
+   */
+  open(text, label = 'original', bug = null, described = null, draft = undefined) {
     if (!this.#load(text, bug, null, described)) return false;
     this.original = this.script;
-    this.branch = {label, text, bug, script: this.script, n: 0};
+    this.branch = {label, text, bug, script: this.script, n: 0, recorded: 0};
     this.branches = [this.branch];
     this.n = this.beginning;
-    this.changed();
+    if (draft === undefined) this.changed();
+    else this.edit(draft);
     return true;
   }
 
@@ -76,10 +93,15 @@ export class Rehearsal {
    * The text has been edited: runs it, and stays where one was, as far as it is the same run.
    * Without a `script`, the captions are taken to be written for this text.
    */
-  edit(text, script = null) {
+  edit(text, {script = null, bug = this.bug, recorded = 0} = {}) {
     const events = this.model?.events ?? [];
-    if (!this.#load(text, this.bug, script)) return false;
-    Object.assign(this.branch, {text, script: this.script, untouched: false});
+    this.branch.untouched = false;
+    if (!this.#load(text, bug, script)) {
+      this.text = this.branch.draft = text;
+      this.changed();
+      return false;
+    }
+    Object.assign(this.branch, {text, bug, script: this.script, recorded, draft: undefined});
     const same = commonLength(events.slice(0, this.n), this.model.events);
     if (same < this.n || this.n === events.length) this.n = this.length;
     this.changed();
@@ -90,18 +112,14 @@ export class Rehearsal {
    * Another text beside this one, for instance for another node, or the same with a bug: a fork
    * from the beginning on. Of several in a row, with nothing done between them, the last is kept.
    */
-  retell(text, label, bug = this.bug, script = this.script) {
-    const before = {text: this.text, bug: this.bug, n: this.n, branch: this.branch};
-    if (!this.#load(text, bug, script)) {
-      const mistakes = this.mistakes.map((mistake) => ({...mistake, said: label}));
-      this.#load(before.text, before.bug, this.script);
-      this.mistakes = [...mistakes, ...this.mistakes];
-      this.changed();
-      return false;
-    }
-    this.#fork(label, before);
-    if (before.branch.untouched) {
-      this.branches = this.branches.filter((one) => one !== before.branch);
+  retell(text, label, bug = this.bug, script = this.script, recorded = this.branch.recorded) {
+    const {branch, mistakes} = this;
+    const carried = carriedOver(this.stage, (one) => this.#perform(one, bug), text, recorded);
+    if (!this.#load(carried.text, bug, script)) return this.#reject(label, this.mistakes, mistakes);
+    this.dropped = carried.dropped;
+    this.#fork(label, carried.recorded);
+    if (branch.untouched && !this.dropped) {
+      this.branches = this.branches.filter((one) => one !== branch);
     }
     this.branch.untouched = true;
     this.n = this.beginning;
@@ -115,7 +133,7 @@ export class Rehearsal {
     const isExtended = edited.startsWith(withSettingsOf(this.original.text, edited));
     const script = isExtended ? this.original : this.script;
     const text = withSettingsOf(script.text, this.branch.text);
-    return this.retell(text, isExtended ? label : 'edited', this.bug, script);
+    return this.retell(text, isExtended ? label : 'edited', this.bug, script, 0);
   }
 
   /** Performs a line here and now. False if nothing came of it: `mistakes` says why. */
@@ -125,9 +143,11 @@ export class Rehearsal {
 
   /** Removes the last statement, and the expectations that were added after it. */
   undo() {
+    if (this.isUnreadable) return void this.edit(this.branch.text, this.origin);
     const last = this.beats.findLast(({kind}) => kind !== 'met');
     if (!last) return;
-    this.edit(`${this.text.split('\n').slice(0, last.line - 1).join('\n')}\n`, this.script);
+    const text = `${this.text.split('\n').slice(0, last.line - 1).join('\n')}\n`;
+    this.edit(text, {...this.origin, recorded: recordedIn(this.text, this.branch.recorded, text)});
   }
 
   /** Lets time pass from here. */
@@ -148,6 +168,22 @@ export class Rehearsal {
     return Math.min(Math.max(n, this.beginning), this.length);
   }
 
+  /**
+   * The moment at which an action would happen. The simulator cannot stop inside a step, so it
+   * goes on to the step's end. For the step that violates an invariant, it stays before the step.
+   */
+  get actionMoment() {
+    const {n, violation, model} = this;
+    if (!violation || n >= violation.seq) return n;
+    if (this.lastSafe?.model !== model) {
+      const isSafe = (at) => model.events[at].opens && !this.stage.stageAt(at).violation;
+      let at = violation.seq - 1;
+      while (at > this.beginning && !isSafe(at)) --at;
+      this.lastSafe = {model, at};
+    }
+    return Math.min(n, this.lastSafe.at);
+  }
+
   /** The moment after a line of the text. */
   afterLine(line) {
     return this.beats.findLast((beat) => beat.line <= line)?.events ?? this.beginning;
@@ -163,10 +199,7 @@ export class Rehearsal {
   switchTo(branch) {
     if (branch === this.branch) return;
     this.branch.n = this.n;
-    this.branch = branch;
-    this.#load(branch.text, branch.bug, branch.script);
-    this.n = Math.min(branch.n, this.length);
-    this.changed();
+    this.#enter(branch);
   }
   /** Forgets a future that is not the present one. */
   forget(branch) {
@@ -174,44 +207,78 @@ export class Rehearsal {
     this.changed();
   }
 
+  /** Every branch, as data for JSON. */
+  saved() {
+    this.branch.n = this.n;
+    const scripts = [...new Set([this.original, ...this.branches.map(({script}) => script)])];
+    return {
+      scripts: scripts.map(({source}) => source),
+      branches: this.branches.map((one) => ({...one, script: scripts.indexOf(one.script)})),
+      current: this.branches.indexOf(this.branch),
+    };
+  }
+  /** Brings back what saved() returned. */
+  restore({scripts: sources, branches, current}) {
+    const scripts = sources.map(({text, bug, described}) =>
+      (this.#load(text, bug, null, described) ? this.script : null));
+    this.original = scripts[0] ?? this.original;
+    this.branches = branches.map((one) => ({...one, script: scripts[one.script] ?? this.original}));
+    this.#enter(this.branches[current]);
+  }
+
   // ---- the run
 
+  #enter(branch) {
+    this.branch = branch;
+    // After a reload, a newer release may be unable to read the text.
+    if (!this.#load(branch.text, branch.bug, branch.script)) branch.draft ??= branch.text;
+    this.n = Math.min(branch.n, this.length);
+    if (this.isUnreadable) this.edit(branch.draft);
+    else this.changed();
+  }
+
+  // If the text cannot be read, only `mistakes` changes.
   #load(text, bug, script, described = null) {
-    this.text = text;
-    this.bug = bug;
-    const lines = this.#perform(text);
+    const lines = this.#perform(text, bug);
     if (lines.mistakes) {
       this.mistakes = lines.mistakes;
-      this.changed();
       return false;
     }
+    Object.assign(this, {text, bug});
     this.#take(lines);
     const [header, ...events] = this.#told(0);
     const limit = Math.min(described ?? Infinity, eventsAsIntended(events, this.beats));
     this.script = script ?? new Script(text, events, limit);
+    this.script.source ??= {text, bug, described};
     this.#replaceModel([header, ...events]);
     this.scripted = endOfActions(events);
     return true;
   }
 
-  #perform(text) {
-    return this.bug ? this.stage.openWithBug(this.bug, text) : this.stage.open(text);
+  #perform(text, bug = this.bug) {
+    return bug ? this.stage.openWithBug(bug, text) : this.stage.open(text);
+  }
+
+  // The errors of the text stay, behind those of what was tried.
+  #reject(label, mistakes, earlier) {
+    const tried = mistakes.map((mistake) => ({...mistake, said: label}));
+    this.mistakes = [...tried, ...earlier.filter(({said}) => !said)];
+    this.changed();
+    return false;
   }
 
   // Does something on the stage. In the past, the run is forked first.
   #change(label, perform) {
-    if (!this.model) return false;
-    const {text, bug, n, branch, length} = this;
-    const before = {text, bug, n, branch, length};
+    // The simulator has an earlier text, which would replace the one with the error.
+    if (!this.model || this.isUnreadable) return false;
+    const {text, branch, length, actionMoment: n} = this;
     const forks = !this.atEnd;
     const anew = forks || this.stuck;
-    if (forks) this.#take(this.stage.rewind(this.n));
+    if (forks) this.#take(this.stage.rewind(n));
     const lines = perform();
     if (lines.mistakes) {
-      if (anew) this.#take(this.#perform(before.text));
-      this.mistakes = lines.mistakes.map((mistake) => ({...mistake, said: label}));
-      this.changed();
-      return false;
+      if (anew) this.#take(this.#perform(text));
+      return this.#reject(label, lines.mistakes, this.mistakes);
     }
     this.#take(lines);
     if (anew) this.#replaceModel(this.#told(0));
@@ -219,16 +286,18 @@ export class Rehearsal {
     else if (this.beats.at(-1)?.events !== length) this.#append(this.#told(length));
     this.scripted = Math.min(this.scripted, n);
     this.text = this.stage.text();
-    if (anew) this.#fork(label, before);
-    Object.assign(this.branch, {text: this.text, untouched: false});
+    const recorded = recordedIn(text, branch.recorded, this.text);
+    if (anew) this.#fork(label, recorded);
+    Object.assign(this.branch, {text: this.text, recorded, untouched: false});
     this.n = this.length;
     this.changed();
     return true;
   }
 
-  #fork(label, before) {
-    Object.assign(before.branch, {text: before.text, bug: before.bug, n: before.n});
-    this.branch = {label, text: this.text, bug: this.bug, script: this.script, n: this.n};
+  #fork(label, recorded) {
+    const {text, bug, script, n} = this;
+    this.branch.n = n;
+    this.branch = {label, text, bug, script, n, recorded};
     this.branches = [...this.branches, this.branch];
   }
 

@@ -3,6 +3,7 @@
  */
 
 import { download } from '../drawing/download.js';
+import { notRunText } from './rejection.js';
 
 /** @typedef {any} Playground as in playground.js, with the parts that wiring.js adds */
 
@@ -15,11 +16,16 @@ export function save(playground) {
   const { text, bug } = playground.rehearsal;
   const command = `raft run ${name}.raft${bug ? ` --bug ${bug}` : ''}`;
   download(`${name}.raft`, bug ? `# ${command}\n${text}` : text);
-  playground.panels.tell(`Saved. To replay it: ${command}`);
+  const { rehearsal, panels } = playground;
+  const advice = rehearsal.isUnreadable ? notRunText(rehearsal) : `To replay it: ${command}`;
+  panels.tell(`Saved. ${advice}`);
 }
 
 /** @param {Playground} playground */
 export function saveTranscript(playground) {
+  if (playground.rehearsal.isUnreadable) {
+    return playground.panels.tell(`There is no transcript. ${notRunText(playground.rehearsal)}`);
+  }
   download('transcript.txt', playground.stage.transcript());
   playground.panels.tell('Saved transcript.txt.');
 }

@@ -12,8 +12,9 @@ const noRoom = `This field allows at most ${mostServers} servers. With raft run,
 
 export class Settings {
   /** `choose` hears a line for the beginning and what it is called, `act` one for now, `open` a
-   * scenario to begin with, `letLoose` a bug. `extras` are controls to show after the scenario. */
-  constructor({ catalogue, presets, bugs, choose, act, open, letLoose, extras }) {
+   * scenario to begin with, `letLoose` a bug, `chooseNode` a node of the catalogue. `extras` are
+   * controls to show after the scenario. */
+  constructor({ catalogue, presets, bugs, choose, chooseNode, act, open, letLoose, extras }) {
     Object.assign(this, { catalogue, bugs });
     this.scenarios = [...presets, ...bugs.filter(({ text }) => text)];
     const change = (make) => (event) => {
@@ -29,9 +30,10 @@ export class Settings {
         h('option', { value: presets.length + i, title: does }, unhyphened(name)),
       ),
     );
+    const nodeCalled = (wanted) => catalogue.nodes.find(({ name }) => name === wanted);
     this.node = h(
       'select',
-      { change: change(({ value }) => choose(`node ${value}`)) },
+      { change: change(({ value }) => chooseNode(nodeCalled(value))) },
       [...Map.groupBy(catalogue.nodes, familyOf)].map(([label, nodes]) =>
         h('optgroup', { label }, nodes.map(({ name }) => h('option', { value: name }, name))),
       ),

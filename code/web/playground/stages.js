@@ -37,6 +37,6 @@ export function pastStage(playground) {
     playground.later = setTimeout(() => playground.settle(), 120);
     return null;
   }
-  playground.past = { n, stage: playground.stage.stageAt(n) };
+  playground.past = { n, stage: playground.stage.stageAt(playground.rehearsal.actionMoment) };
   return playground.past.stage;
 }

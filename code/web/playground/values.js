@@ -63,6 +63,7 @@ function serverValues(server, header) {
     ...persistent(server),
     ...(server.role === 'candidate' && { votes: `{${votes.join(' ')}}` }),
     ...(hasLog(header) && { commit_index: server.commit }),
+    ...(server.snapshot > 0 && { snapshot: `up to index ${server.snapshot}` }),
   };
   const followers = hasLog(header) ? [...server.progress] : [];
   return { title, fields, followers: followers.sort(([a], [b]) => byNumber(a, b)) };

@@ -6,20 +6,22 @@ import { h } from '../drawing/html.js';
 import { SpaceTime } from '../drawing/spacetime.js';
 import { TextLog } from '../drawing/textlog.js';
 import { Timeline } from '../drawing/timeline.js';
+import { migrated } from '../exercise/migration.js';
 import { ActPanel } from './act_panel.js';
 import { ActionButtons } from './action_buttons.js';
 import { shareMoment } from './address.js';
-import { withBeginning } from './beginning.js';
 import { Branches } from './branches.js';
 import { ChallengePanel } from './challenge_panel.js';
 import { CodePane } from './code_pane.js';
 import { Dialogue } from './dialogue.js';
+import { Drafts } from './drafts.js';
 import { Editor } from './editor.js';
 import { Lamps } from './lamps.js';
 import { Panels } from './panels.js';
 import { RingMenu } from './ring_menu.js';
 import { RingPanel } from './ring_panel.js';
 import { save, saveTranscript } from './saving.js';
+import { changeNode, changeSetting, enableBug } from './setting_changes.js';
 import { Settings } from './settings.js';
 import { ValuesCard } from './values_card.js';
 
@@ -46,9 +48,10 @@ export function build(playground, catalogue) {
     presets: props.presets.filter(({ name }) => name), // the rest are for data-preset only
     bugs,
     act,
-    choose: (line) => begin(playground, line),
+    choose: (line) => changeSetting(playground, line),
+    chooseNode: (node) => changeNode(playground, node),
     open: ({ text, name, does }) => playground.open(text, name, { bug: does ? name : null }),
-    letLoose: (bug) => playground.rehearsal.retell(playground.rehearsal.text, `with ${bug}`, bug),
+    letLoose: (bug) => enableBug(playground, bug),
   });
   playground.lamps = new Lamps({
     names: catalogue.invariants,
@@ -69,8 +72,10 @@ export function build(playground, catalogue) {
   playground.acts = new ActPanel({ act, choose, complete: (line) => stage.complete(line) });
   // The pane is redrawn only a few times a second, so a button's message may have arrived.
   playground.acts.root.addEventListener('pointerdown', () => playground.settle());
+  playground.drafts = new Drafts((draft) => openDraft(playground, draft));
   playground.editor = new Editor({
-    edited: (text) => playground.edit(text),
+    typed: (before, text) => playground.drafts.typed(before, text, playground.rehearsal.bug),
+    edited: (text, origin) => playground.edit(text, origin),
     goToLine: (line) => playground.goTo(playground.rehearsal.afterLine(line)),
   });
   // A running clock keeps rewriting the last line.
@@ -95,16 +100,17 @@ export function build(playground, catalogue) {
 }
 
 /**
- * Another beginning of the same text. Who chooses a node chooses it without a bug.
+ * Opens a stored scenario, which an earlier release may have written.
  * @param {Playground} playground
- * @param {string} line
+ * @param {import('./drafts.js').Draft} draft
  */
-function begin(playground, line) {
-  const { rehearsal } = playground;
-  const bug = line.startsWith('node ') ? null : rehearsal.bug;
-  if (rehearsal.retell(withBeginning(rehearsal.text, line), line, bug)) return;
-  const [{ line: number, message }] = rehearsal.mistakes;
-  playground.settings.warn(`The scenario cannot run with “${line}”. Line ${number}: ${message}.`);
+function openDraft(playground, { text, bug, described, isTyped }) {
+  const { renamed, bugs } = playground.props;
+  const known = Object.hasOwn(bugs, bug) ? bug : null;
+  playground.open(migrated(text, '', renamed), 'earlier version', { bug: known, described });
+  playground.pause();
+  playground.rehearsal.branch.isTyped = isTyped;
+  if (bug !== known) playground.settings.warn(`This release no longer has the bug ${bug}.`);
 }
 
 /**

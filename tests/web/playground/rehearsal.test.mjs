@@ -129,3 +129,34 @@ test('a message of the past has the name by which it can be delivered there', ()
   );
   assert.equal(stage.stage().flights.length, 0, 'and the present is as it was');
 });
+
+test('neither time nor an action replaces a text that cannot be read', () => {
+  const typo = `${elected}crsh S1\n`;
+  rehearsal.edit(typo);
+  assert.equal(rehearsal.advance(1000), false);
+  assert.equal(rehearsal.act('crash S2'), false);
+  assert.equal(rehearsal.text, typo);
+  assert.equal(rehearsal.mistakes[0].line, 6);
+});
+
+test('another setting keeps the recorded lines that still fit, and names the first other', () => {
+  toEnd();
+  for (const line of ['crash S2', 'crash S3', 'restart S2']) rehearsal.act(line);
+  assert.ok(rehearsal.retell(rehearsal.text.replace('servers 3', 'servers 2'), 'servers 2'));
+  assert.equal(rehearsal.text, `${elected.replace('3', '2')}crash S2\n`);
+  assert.equal(rehearsal.dropped.line, 'crash S3');
+  assert.deepEqual(rehearsal.mistakes, []);
+});
+
+test('a recorded violation comes and goes with its rule, and is no error', () => {
+  const node = 'node raft without persist-vote';
+  rehearsal.open(`${node}\ntimeout S1\ndrop S1->S3\ndeliver\ndeliver\ndrop\n` +
+    'crash S2\nrestart S2\ntimeout S3\n');
+  toEnd();
+  rehearsal.act('deliver S3->S2');
+  const violating = rehearsal.text;
+  rehearsal.retell(violating.replace(node, 'node raft'), 'node raft');
+  assert.deepEqual([rehearsal.violation, rehearsal.mistakes], [null, []]);
+  rehearsal.retell(rehearsal.text.replace('node raft', node), node);
+  assert.deepEqual([rehearsal.text, rehearsal.mistakes], [violating, []]);
+});

@@ -1,0 +1,135 @@
+/**
+ * The reader's scenarios, for the menu "Earlier versions". Each is stored as soon as it is typed or
+ * acted on, so nothing that later replaces the editor's text or closes the page has to save it.
+ *
+ * A draft is updated in place only while it grows or is edited line by line. Each has its own key
+ * in localStorage, so tabs cannot overwrite each other's.
+ */
+
+import { h } from '../drawing/html.js';
+import { shortened } from '../drawing/words.js';
+import { difference } from './text_history.js';
+
+/**
+ * @typedef {object} Run
+ * @property {string} text
+ * @property {string | null} bug
+ * @property {number | null} described as in share.js
+ */
+/** @typedef {Run & { key: string, time: number, isTyped: boolean }} Draft */
+
+const prefix = 'raft-playground-draft:';
+// Counted separately, so that clicking around never pushes out a typed scenario.
+const limits = { typed: 100, clicked: 20 };
+const dateFormat = new Intl.DateTimeFormat('en-GB',
+  { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' });
+
+/** @type {Map<string, Draft>} those that the storage did not accept */
+const unsaved = new Map();
+addEventListener('beforeunload', (event) => {
+  if ([...unsaved.values()].some(({ isTyped }) => isTyped)) event.preventDefault();
+});
+
+export class Drafts {
+  /** @type {Draft | null} */
+  current = null;
+  /** @type {Draft[]} */
+  #listed = [];
+
+  /** @param {(draft: Draft) => void} open */
+  constructor(open) {
+    const list = () => this.#list();
+    const change = () => {
+      const draft = this.#listed[this.menu.selectedIndex - 1];
+      this.menu.selectedIndex = 0;
+      if (draft) open(draft);
+    };
+    const attributes = { class: 'drafts', 'aria-label': 'Earlier versions' };
+    this.menu = /** @type {HTMLSelectElement} */ (
+      h('select', { ...attributes, focus: list, pointerdown: list, change }, heading()));
+  }
+
+  /**
+   * @param {string} before the editor's text before this input
+   * @param {string} text
+   * @param {string | null} bug
+   */
+  typed(before, text, bug) {
+    const { removed } = difference(before, text);
+    const replacesMuch = removed.trim().includes('\n') || removed.length > before.length / 2;
+    if (!this.isIn(before) || (replacesMuch && removed.length > 1)) this.current = null;
+    this.#save({ text, bug, described: null }, true);
+  }
+
+  /** @param {Run} run after an action */
+  acted({ text, bug, described }) {
+    if (!this.isIn(text) || this.current.bug !== bug) this.current = null;
+    this.#save({ text, bug, described }, this.current?.isTyped ?? false);
+  }
+
+  /** @param {string} text @returns {boolean} whether it starts with the whole current draft */
+  isIn(text) {
+    return this.current !== null && text.startsWith(this.current.text);
+  }
+
+  /** @param {Run} run @param {boolean} isTyped */
+  #save(run, isTyped) {
+    const isNew = this.current === null;
+    const key = this.current?.key ?? prefix + crypto.getRandomValues(new Uint32Array(2)).join('-');
+    this.current = { ...run, key, time: Date.now(), isTyped };
+    try {
+      localStorage.setItem(key, JSON.stringify(this.current));
+      unsaved.delete(key);
+      if (isNew) removeOldest(isTyped);
+    } catch {
+      unsaved.set(key, this.current);
+    }
+  }
+
+  #list() {
+    this.#listed = allDrafts().filter(({ text, bug }, i, all) =>
+      text.trim() && all.findIndex((other) => other.text === text && other.bug === bug) === i);
+    const options = this.#listed.map((draft) => h('option', { title: draft.text }, labelOf(draft)));
+    const none = h('option', { disabled: '' }, 'You have not changed a scenario yet');
+    this.menu.replaceChildren(heading(), ...(options.length > 0 ? options : [none]));
+  }
+}
+
+const heading = () => h('option', {}, 'Earlier versions…');
+
+/** @type {(draft: Draft) => string} */
+function labelOf({ text, time, isTyped }) {
+  const lines = text.trimEnd().split('\n');
+  const size = lines.length === 1 ? '1 line' : `${lines.length} lines`;
+  return `${dateFormat.format(time)}, ${isTyped ? 'typed' : 'played'}, ${size}: ` +
+    `… ${shortened(lines.at(-1), 32)}`;
+}
+
+/** @returns {Draft[]} the newest first */
+function allDrafts() {
+  const stored = storedKeys().filter((key) => !unsaved.has(key)).flatMap((key) => {
+    try {
+      const draft = JSON.parse(localStorage.getItem(key));
+      return typeof draft.text === 'string' && Number.isFinite(draft.time) ? [draft] : [];
+    } catch {
+      return []; // one corrupt draft must not hide the others
+    }
+  });
+  return [...unsaved.values(), ...stored].sort((a, b) => b.time - a.time);
+}
+
+/** @returns {string[]} */
+function storedKeys() {
+  try {
+    return Object.keys(localStorage).filter((key) => key.startsWith(prefix));
+  } catch {
+    return []; // storage is disabled
+  }
+}
+
+/** @param {boolean} isTyped */
+function removeOldest(isTyped) {
+  const drafts = allDrafts().filter((draft) => draft.isTyped === isTyped);
+  const limit = isTyped ? limits.typed : limits.clicked;
+  for (const { key } of drafts.slice(limit)) localStorage.removeItem(key);
+}
