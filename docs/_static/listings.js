@@ -15,6 +15,7 @@ document.addEventListener("click", ({ target }) => {
 // A link into a typing step opens it, which not every browser does by itself.
 for (const event of ["DOMContentLoaded", "hashchange"]) {
   window.addEventListener(event, () => {
+    if (history.state?.place) return; // code/web/figure/place.js restores the folds
     const target = document.getElementById(location.hash.slice(1));
     const step = target?.closest(".typing-step > details:not([open])");
     if (!step) return;

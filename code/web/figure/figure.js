@@ -19,7 +19,7 @@
  *     data-live         the reader finds it as a playground
  *
  * When the reader has moved it, it tells the page with an event "moment", whose `detail` is the
- * moment as an address names it (drawing/moment.js).
+ * moment as an address names it (drawing/moment.js). Each redraw sends "figurechange".
  */
 
 import { returnKeysAfterPointer } from '../drawing/focus.js';
@@ -68,7 +68,8 @@ class Figure {
     });
     this.acting = steps ? new RecordedCode(new Recording(steps, this.model)) : null;
     this.#build(text);
-    this.show(this.#firstMoment());
+    this.openedAt = this.#firstMoment();
+    this.show(this.openedAt);
   }
 
   // A figure without a recording must still clear the lines of the previous one.
@@ -94,7 +95,7 @@ class Figure {
     this.isDiagram = dataset.view === 'diagram';
     this.captions = new Captions(this.model, guidedSteps(this.root), this.stops);
     if (this.acting) this.captions.now.append(this.acting.root);
-    this.acting?.root.addEventListener('click', () => this.acting.light());
+    this.acting?.root.addEventListener('click', () => this.#codeToggled());
     this.timeline = new Timeline((told) => this.#scrub(told));
     this.controls = new Controls(this, this.timeline);
     const ring = h('div', { class: 'figure-ring' });
@@ -151,6 +152,7 @@ class Figure {
     this.acting?.show(began ? this.stops.latest(n) : {}, n, line);
     if (led === this) this.#light();
     this.isShown?.(n);
+    this.root.dispatchEvent(new Event('figurechange', { bubbles: true }));
   }
 
   // ---- what others do with it
@@ -187,6 +189,28 @@ class Figure {
     this.isShared = true;
     ask(this.root, new URLSearchParams(text).get('ask'));
     return text.includes('&at=') ? Boolean(await this.live?.openFork(text)) : this.showMoment(text);
+  }
+
+  /** What it shows, as JSON for restore(). */
+  get view() {
+    return {
+      moment: momentText({ n: this.#aim, choice: this.choice }),
+      linked: this.linked,
+      showsCode: this.acting?.isOpen,
+      isLed: led === this,
+      isTried: this.live?.isOpen,
+    };
+  }
+
+  restore({ moment, linked, showsCode, isLed, isTried }) {
+    if (this.live?.isOpen) return; // the reader's own cluster stays as it is
+    const saved = readMoment(moment, this.model);
+    if (!saved) return;
+    if (isLed) led = this;
+    if (isLed && !isTried) this.isShared = true; // so that no playground begins in its place
+    this.linked = linked;
+    if (this.acting && this.acting.isOpen !== showsCode) this.acting.toggle();
+    this.show(saved.n, false, saved.choice);
   }
 
   /** It is in sight: a playground begins. */
@@ -226,6 +250,16 @@ class Figure {
 
   toEnd(by) {
     this.#moveTo(by > 0 ? this.events.length : this.playback.opening, false);
+  }
+
+  // A figure may open on a fault, which runs no code. "Show code" then goes on to some that ran.
+  #codeToggled() {
+    const { acting, stops, openedAt } = this;
+    acting.light();
+    if (!acting.isOpen || acting.panel.step || this.linked || this.#aim !== openedAt) return;
+    const withCode = stops.all.filter((n) => acting.ranAt(stops.latest(n), n));
+    const nearest = withCode.find((n) => n > openedAt) ?? withCode.at(-1);
+    if (nearest) this.#moveTo(nearest, false);
   }
 
   // Where it is, or will be in a moment: who is in a hurry does not wait until it has arrived.

@@ -50,6 +50,8 @@ class Guide {
     [this.stop, this.step] = [0, 0];
     /** The stop that was at the reading line after the last scroll. */
     this.lastRead = 0;
+    /** The window's width after the last scroll, and whether the run was at its middle. */
+    [this.width, this.isBeingRead] = [innerWidth, false];
     this.isOnPage = !root.closest('.slide');
     this.#mark(0);
     if (this.isOnPage) this.#followReader();
@@ -84,6 +86,16 @@ class Guide {
     this.#goTo(this.stops.indexOf(this.steps[step]));
   }
 
+  /**
+   * Marks the stop that was being read before a reload or Back. The page has already scrolled
+   * there, but another stop may be at the reading line.
+   * @param {number} stop
+   */
+  restore(stop) {
+    if (this.stops[stop]) this.#mark(stop);
+    this.lastRead = this.#stopAtLine();
+  }
+
   /** The player has closed. On a phone, it was above the first step. */
   returnToStep() {
     const hadFocus = this.root.contains(document.activeElement);
@@ -99,13 +111,8 @@ class Guide {
   }
 
   #followReader() {
-    const saved = history.state;
-    addEventListener('load', () => this.#restore(saved));
-    addEventListener('popstate', ({ state }) => this.#restore(state));
-    addEventListener('scroll', () => {
-      this.#scrolled();
-      this.#save();
-    }, { passive: true });
+    addEventListener('scroll', () => this.#scrolled(), { passive: true });
+    addEventListener('resize', () => this.#resized());
     addEventListener('keydown', (event) => this.#onKey(event));
     // At another width, the figure may be too tall for the place where it was pinned.
     new ResizeObserver(() => this.#unpinIfCut()).observe(this.player.parentElement);
@@ -114,32 +121,22 @@ class Guide {
       returnKeysAfterPointer(part);
     this.#scrolled();
     this.stops.forEach((element, stop) => {
-      element.addEventListener('click', () => {
-        this.#select(stop);
-        this.#save();
-      });
+      element.addEventListener('click', () => this.#select(stop));
       element.addEventListener('focusin', () => {
         if (stop !== this.stop && element.querySelector(':focus-visible')) this.#goTo(stop);
       });
     });
   }
 
-  /**
-   * Keeps the stop that is being read in the history entry. After a reload or Back, a browser goes
-   * to the address's fragment, or to a scroll position at which another stop is at the line.
-   */
-  #save() {
-    const { id } = this.player.parentElement;
-    const stop = isOnScreen(this.stops[this.stop]) ? this.stop : 0;
-    if (stop !== (history.state?.[id] ?? 0))
-      history.replaceState({ ...history.state, [id]: stop }, '');
-  }
-
-  /** @param {Record<string, number> | null} state of the history entry that is being shown again */
-  #restore(state) {
-    const stop = state?.[this.player.parentElement.id];
-    if (!stop || !this.stops[stop] || location.hash.includes('@')) return; // see page.js for that
-    requestAnimationFrame(() => this.#goTo(stop));
+  /** When the screen rotates, the text reflows, and another stop would be at the reading line. */
+  #resized() {
+    if (innerWidth === this.width) return; // a phone's toolbar changes only the height
+    this.width = innerWidth;
+    if (!this.isBeingRead) return;
+    this.player.parentElement.style.removeProperty('--pinned');
+    if (this.player.hidden || this.#isBeside) this.#scrollToStop();
+    else this.player.scrollIntoView({ block: 'center', behavior: 'instant' });
+    this.lastRead = this.#stopAtLine();
   }
 
   /** @param {KeyboardEvent} event */
@@ -167,6 +164,11 @@ class Guide {
   }
 
   #scrolled() {
+    this.#resized(); // a browser may report the scroll of a rotation first
+    const { top, bottom } = this.root.getBoundingClientRect();
+    this.isBeingRead = top < innerHeight / 2 && bottom > innerHeight / 2;
+    // A link has led away, perhaps to the code of this very step.
+    if (!isOnScreen(this.root)) return;
     const stop = this.#stopAtLine();
     if (stop === this.lastRead) return;
     this.lastRead = stop;
@@ -201,7 +203,6 @@ class Guide {
     const { top } = this.stops[this.stop].getBoundingClientRect();
     scrollBy({ top: top - this.#textTop - (this.#isBeside ? 64 : 12), behavior: 'instant' });
     this.lastRead = this.#stopAtLine();
-    this.#save();
   }
 
   #unpinIfCut() {

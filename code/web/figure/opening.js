@@ -16,6 +16,7 @@ const repairs = {
   resumed: ['paused'],
   link_mended: ['link_cut'],
   healed: ['link_cut', 'partitioned'],
+  disk_repaired: ['disk_changed'],
 };
 
 /**
@@ -30,7 +31,9 @@ export function sceneEnd({ events }, n) {
   if (events[n - 1]?.kind !== 'caption') return n;
   const seen = new Set();
   let end = n;
-  for (const { kind, seq, t } of events.slice(n).filter(({ quiet }) => !quiet)) {
+  for (const event of events.slice(n).filter(({ quiet }) => !quiet)) {
+    const { seq, t, how } = event;
+    const kind = event.kind === 'disk_changed' && how === 'well' ? 'disk_repaired' : event.kind;
     if (end > n && t - events[end - 1].t > longWait) break;
     if (isCaption({ kind }) || repairs[kind]?.some((fault) => seen.has(fault))) break;
     if (kind === 'expectation') continue;
@@ -54,7 +57,9 @@ export function defaultMoment(model) {
     quiet || kind === 'expectation' || isCaption({ kind }));
   // A run with one scene opens on its first step, so that there is something left to play.
   const earliest = isOver ? caption + 1 : end;
-  const step = stepsOf(events).find(({ to }) => to >= earliest && !isBlank(model.at(to)));
+  const isSetup = ({ first }) => isOver && first.kind === 'disk_changed';
+  const step = stepsOf(events)
+    .find((each) => each.to >= earliest && !isSetup(each) && !isBlank(model.at(each.to)));
   return step?.to ?? model.beginning;
 }
 

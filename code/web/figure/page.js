@@ -9,11 +9,13 @@ import { returnKeysAfterPointer } from '../drawing/focus.js';
 import { noSuchMoment } from '../drawing/moment.js';
 import { guideOf } from './guide.js';
 import { load } from '../drawing/load.js';
+import { PlaceKeeper } from './place.js';
 import { showWithSentence } from './sentence.js';
 import { Still } from './still.js';
 
 const folder = document.currentScript.src.replace(/[^/]*$/, '');
 const made = new Map(); // of each figure's box, the promise of a Figure
+const loaded = new Map(); // the same, once the Figure is there
 const stills = new Map(); // of each figure's box, its Still if it has a still picture
 
 async function runOf({ dataset }) {
@@ -48,6 +50,7 @@ async function make(box) {
     const figure = globalThis.raftFigure(box, run);
     const guided = box.closest('.guided');
     if (guided) guideOf(guided).attach(figure);
+    loaded.set(box, figure);
     return figure;
   } catch {
     made.delete(box);
@@ -57,7 +60,7 @@ async function make(box) {
   }
 }
 
-const diagram = { showMoment() {}, openShared: () => true, wake() {}, rest() {} };
+const diagram = { showMoment() {}, openShared: () => true, restore() {}, wake() {}, rest() {} };
 
 // ---- near, in sight, and neither
 
@@ -80,7 +83,7 @@ const inSight = new IntersectionObserver((changes) => {
   }
 });
 for (const box of document.querySelectorAll('.figure')) near.observe(box);
-for (const guided of document.querySelectorAll('.guided:has(.figure)')) guideOf(guided);
+const guides = [...document.querySelectorAll('.guided:has(.figure)')].map(guideOf);
 
 // ---- from the still picture to the player, and back
 
@@ -106,22 +109,22 @@ function closed(box) {
   const guided = box.closest('.guided:has(.guide-viewer)');
   if (guided) guideOf(guided).returnToStep();
   else bring(box.nextElementSibling);
-  clearTimeout(later);
-  if (location.hash.startsWith(`#${id}@`)) history.replaceState(history.state, '', `#${id}`);
+  if (place.hash.startsWith(`#${id}@`)) place.hash = `#${id}`;
 }
 
 // ---- the run in words, when somebody wants to read them
 
-for (const words of document.querySelectorAll('.figure ~ details')) {
-  words.addEventListener('toggle', async () => {
-    if (!words.open) return;
-    const box = words.parentElement.querySelector('.figure');
-    words.querySelector('.told').innerHTML = await runOf(box).then(
-      (run) => run.words,
-      () => 'The transcript failed to load. Close it and open it to try again.',
-    );
-  });
+async function loadTranscript(words) {
+  const box = words.parentElement.querySelector('.figure');
+  words.querySelector('.told').innerHTML = await runOf(box).then(
+    (run) => run.words,
+    () => 'The transcript failed to load. Close it and open it to try again.',
+  );
 }
+
+const transcripts = [...document.querySelectorAll('.figure ~ details')];
+for (const words of transcripts)
+  words.addEventListener('toggle', () => words.open && loadTranscript(words));
 
 // ---- a moment in the text and in the address
 
@@ -147,28 +150,28 @@ for (const link of document.querySelectorAll('a.moment')) {
   link.addEventListener('click', (event) => {
     event.preventDefault();
     if (box.hidden && guided?.querySelector('.guide-viewer')) return; // guide.js shows the frame
-    keep(id, moment);
+    place.save();
     stills.get(box)?.showPlayer(true);
     if (guided) bring(box);
-    else showWithSentence(box, link);
+    else if (!showWithSentence(box, link)) history.pushState(null, ''); // for Back to the sentence
+    keep(id, moment);
     show();
   });
 }
 
-// Not at each step of a slider: browsers count.
-let later = 0;
 function keep(id, moment) {
-  clearTimeout(later);
-  const write = () => history.replaceState(history.state, '', `#${id}@${moment}`);
-  if (id) later = setTimeout(write, 150);
+  if (id) place.hash = `#${id}@${moment}`;
 }
 
 document.addEventListener('moment', ({ target, detail }) => keep(target.parentElement.id, detail));
 
+const addressed = () => /^#([^@]+)@(.*)$/.exec(location.hash)?.slice(1) ?? [];
+let openedHash = '';
+
 async function openAddress() {
-  document.querySelector('.figure-warning')?.remove(); // it was about the previous address
-  const [, id, moment] = /^#([^@]+)@(.*)$/.exec(location.hash) ?? [];
+  const [id, moment] = addressed();
   if (!id) return;
+  openedHash = location.hash;
   const box = boxIn(id);
   if (!box) document.getElementById(id)?.scrollIntoView(); // where its replacement is
   if (!box) return warn('This link points to a figure that is not on this page.');
@@ -186,5 +189,41 @@ function warn(text) {
   document.body.append(note);
 }
 
-addEventListener('hashchange', openAddress);
-openAddress();
+// A warning is about the previous address.
+addEventListener('popstate', () => document.querySelector('.figure-warning')?.remove());
+
+// ---- Back and reload
+
+/** A shared link can have a question or a changed scenario, which a saved view does not hold. */
+async function reopenSharedLink() {
+  const [id, moment] = addressed();
+  if (location.hash === openedHash || !/&(at|ask)=/.test(moment) || !boxIn(id)) return;
+  openedHash = location.hash;
+  await (await figureOf(boxIn(id))).openShared(moment);
+}
+
+const boxes = [...document.querySelectorAll('.figure')];
+const place = new PlaceKeeper({
+  openAddress,
+  state: () => ({
+    isOpen: boxes.map((box) => !box.hidden),
+    above: boxes.map(({ style }) => style.getPropertyValue('--above')), // see sentence.js
+    views: boxes.map((box) => (!box.hidden && loaded.get(box)?.view) || null),
+    stops: guides.map(({ stop }) => stop),
+  }),
+  arrange: ({ isOpen, above }) => boxes.forEach((box, i) => {
+    stills.get(box)?.showPlayer(isOpen[i]);
+    box.style.setProperty('--above', above[i] ?? '');
+  }),
+  load: ({ views }) => Promise.all([
+    reopenSharedLink(),
+    ...transcripts.filter((words) => words.matches('[open]:has(.told:empty)')).map(loadTranscript),
+    ...boxes.map((box, i) => views[i] && figureOf(box).then((figure) => figure.restore(views[i]))),
+  ]),
+  restore({ views, stops }) {
+    guides.forEach((guide, i) => guide.restore(stops[i]));
+    boxes.forEach((box, i) => views[i] && loaded.get(box)?.restore(views[i]));
+  },
+});
+// The frame of the slides has no address of its own.
+if (location.protocol !== 'about:') place.start();

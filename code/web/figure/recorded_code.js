@@ -23,7 +23,7 @@ export class RecordedCode {
     this.recording = recording;
     this.panel = new StepPanel({ listingOf });
     this.panel.root.addEventListener('click', () => this.light());
-    const click = () => this.#toggle();
+    const click = () => this.toggle();
     this.root = h('button', { type: 'button', class: 'figure-acting', click }, 'Show code');
   }
 
@@ -38,7 +38,15 @@ export class RecordedCode {
     this.#step = step;
     this.#lineText = lineText;
     this.#lines = listedLines(step?.calls ?? []);
-    if (this.panel.root.isConnected) this.#fillPanel();
+    if (this.isOpen) this.#fillPanel();
+  }
+
+  /**
+   * @param {{ told?: Told | null }} stop
+   * @param {number} n
+   */
+  ranAt({ told }, n) {
+    return Boolean(told && this.#stepFor(told, n));
   }
 
   /**
@@ -65,8 +73,12 @@ export class RecordedCode {
     light(this.#lines);
   }
 
-  #toggle() {
-    const opens = !this.panel.root.isConnected;
+  get isOpen() {
+    return this.panel.root.isConnected;
+  }
+
+  toggle() {
+    const opens = !this.isOpen;
     this.root.textContent = opens ? 'Hide code' : 'Show code';
     if (!opens) return this.panel.root.remove();
     this.root.closest('.figure-words').after(this.panel.root);

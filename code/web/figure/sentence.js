@@ -11,6 +11,7 @@ let removeQuote = () => {};
 /**
  * @param {HTMLElement} figure
  * @param {HTMLElement} link
+ * @returns {boolean} whether both fit on the screen
  */
 export function showWithSentence(figure, link) {
   removeQuote();
@@ -19,7 +20,8 @@ export function showWithSentence(figure, link) {
   const [min, max] = [header + margin, innerHeight - margin];
   const [picture, text] = [figure.getBoundingClientRect(), sentence.getBoundingClientRect()];
   const [top, bottom] = [Math.min(picture.top, text.top), Math.max(picture.bottom, text.bottom)];
-  if (bottom - top <= max - min) {
+  const bothFit = bottom - top <= max - min;
+  if (bothFit) {
     scrollBy({ top: Math.min(top - min, 0) + Math.max(bottom - max, 0) });
   } else {
     scrollBy({ top: picture.top - min, behavior: 'instant' });
@@ -27,6 +29,7 @@ export function showWithSentence(figure, link) {
     // The figure gives up this much of a short screen, or the bar would cover its controls.
     figure.style.setProperty('--above', `${min + bar.offsetHeight + margin}px`);
   }
+  return bothFit;
 }
 
 /** @returns {Range} */

@@ -27,6 +27,16 @@ test('a fault is shown before it is repaired', () => {
   assert.equal(servers.get('S2').up, false);
 });
 
+test('a slow disk is shown before it is healthy again', () => {
+  const state = atCaption(`${election}note "here"\ndisk S1 delay 9ms\ndisk S1 well\n`);
+  assert.notEqual(state.servers.get('S1').disk.how, 'well');
+});
+
+test('a run with one scene does not open on the setting of a disk', () => {
+  const model = modelOf(`${election}note "only"\ndisk delay 4ms\ntimeout S2\ndeliver all\n`);
+  assert.equal(model.at(defaultMoment(model)).servers.get('S2').role, 'candidate');
+});
+
 test('the repair of an earlier fault belongs to the scene', () => {
   assert.ok(atCaption(`${election}crash S2\nnote "here"\nrestart S2\n`).servers.get('S2').up);
 });
