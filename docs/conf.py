@@ -28,7 +28,7 @@ extensions = ["made_into", "myst_parser", "breathe", "sphinx_copybutton", "listi
               "omitted_links", "removed_pages", "pdf_links", "own_raft_editor", "curve_table",
               "github_markdown", "checkpoint", "volumes", "volume_links", "pdf_contents",
               "section_search", "idea_index", "plain_reference", "public_header", "typing_steps",
-              "guided", "log_checker"]
+              "guided", "log_checker", "api_links"]
 for_epub = tags.has("for_epub")  # noqa: F821, Sphinx provides it
 bound = for_epub or tags.has("for_pdf")  # noqa: F821, between covers, and read in order
 root_doc = "docs/epub" if bound else "docs/index"

@@ -284,7 +284,8 @@ def on_updated(app, env):
     vars(env).pop("raft_entries", None)
     before = getattr(env, "raft_link_targets", None)
     env.raft_link_targets = (set(env.raft_objects), headers.places(env), explained(env),
-                             {name: title.astext() for name, title in env.titles.items()})
+                             {name: title.astext() for name, title in env.titles.items()},
+                             {name: list(pages) for name, pages in env.toctree_includes.items()})
     return [] if env.raft_link_targets == before else sorted(env.found_docs)
 
 

@@ -32,6 +32,7 @@ class Passage:
     subtitles: list[str] = field(default_factory=list)  # of its boxes and guided steps
     links: list[str] = field(default_factory=list)  # to sections of chapters, as PAGE#ANCHOR
     code: str = ""  # the distinct words of its code blocks
+    kind: str = ""  # of a C++ declaration, such as "class", "function" or "enumerator"
 
 
 def text_of(node: nodes.Node) -> str:
@@ -73,8 +74,8 @@ def passage_at(node: nodes.Element, cpp_names: dict[str, str]) -> Passage | None
     if "field-row" in node["classes"]:
         return passage_at(node[0][0], cpp_names)
     if isinstance(node, addnodes.desc):
-        return next((Passage(anchor, cpp_names[anchor]) for anchor in node[0]["ids"]
-                     if anchor in cpp_names), None)
+        return next((Passage(anchor, cpp_names[anchor], kind=node["objtype"])
+                     for anchor in node[0]["ids"] if anchor in cpp_names), None)
     return None
 
 

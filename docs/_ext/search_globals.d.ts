@@ -10,6 +10,7 @@ interface Passage {
   subtitles: string[];
   links: string[];
   code: string;
+  kind: string;
 }
 
 /** A part of the site. Results from a higher tier follow all those from a lower one. */
@@ -19,6 +20,7 @@ interface SitePart {
   weight: number;
   tier: number;
   isManual?: boolean;
+  isApi?: boolean;
 }
 
 interface PlacedPassage extends Passage {

@@ -1,12 +1,13 @@
 // Orders the search results. The passages that the query names come first. The others follow by
 // relevance, with the C++ reference last. The book outweighs the manuals, unless the query has a
-// command, flag or identifier.
+// command, flag or identifier. docs/authoring.md says when a name of the library's API is first.
 
 /* global PASSAGES, parseQuery, scorer, stemsOf */
 /// <reference path="../../_ext/search_globals.d.ts" />
 
 const [PROSE, REFERENCE, INTERNALS] = [0, 1, 2];
 const BEFORE_DECLARATION = 3; // results, if a plain word such as "tick" is also a C++ name
+const BEFORE_API = 2; // results, if the name is typed as ordinary words and does not come first
 const LITERAL = /^(--\S+|\S+_\S+)$/; // a flag or an identifier
 const LITERAL_WEIGHT = 2; // so that an excerpt prefers it to its separate words
 const TECHNICAL_NAME =
@@ -30,8 +31,9 @@ const PARTS = [
   { pages: /^(docs\/)?exercises/, label: "exercise", weight: 0.5, tier: PROSE },
   { pages: /^docs\/reference\/(index|plain-)|\/program$/,
     label: "the book's program", weight: 1, tier: REFERENCE },
-  { pages: /^docs\/reference\/(replica|lower-level)$/,
-    label: "library", weight: 0.7, tier: REFERENCE },
+  { pages: /^docs\/reference\/(replica|testing)$/,
+    label: "library", weight: 0.7, tier: REFERENCE, isApi: true },
+  { pages: /^docs\/reference\/lower-level$/, label: "library", weight: 0.7, tier: REFERENCE },
   { pages: /^docs\/reference\//, label: "library internals", weight: 0.5, tier: INTERNALS },
   { pages: /^docs\/formats$/, label: "manual", weight: 0.35, tier: PROSE, isManual: true },
   { pages:
@@ -92,10 +94,12 @@ function headersDeclaring(name) {
     .filter(({ part, terms }) => part.tier === INTERNALS && terms.includes(outermost));
 }
 
+/** @param {Passage} passage */
+const depth = ({ title }) => title.split("::").length;
+
 /** The declarations and files with this C++ name. @param {string} query */
 function declarationsNamed(query) {
   const name = query.replace(/\(\)$/, "");
-  const depth = (/** @type {Passage} */ { title }) => title.split("::").length;
   const found = allPassages
     .filter(({ part, page, title }) => part.tier !== PROSE && !page.startsWith("chapters/") &&
       (`::${title}`.endsWith(`::${name}`) || title.endsWith(`/${name}`)))
@@ -150,20 +154,54 @@ function quoting(query, found) {
     .filter((passage) => passage.part.tier === PROSE && quotes(passage, query));
 }
 
+/**
+ * The declaration of the library's API that the query names, in any case and with any separators.
+ * Of several, it prefers the exact spelling, a type or function, raft::net, and an outer scope.
+ * @param {string} query @returns {{ passage: PlacedPassage, isFirst: boolean } | null}
+ */
+function apiNamed(query) {
+  const name = query.replace(/\(\)$/, "").replace(/\.|->/g, "::");
+  const squeezed = (/** @type {string} */ text) => text.toLowerCase().replace(/[\s_-]/g, "");
+  const isExact = (/** @type {Passage} */ { title }) => `::${title}`.endsWith(`::${name}`);
+  const isValue = (/** @type {Passage} */ { kind }) => ["var", "enumerator"].includes(kind);
+  const isCode = (/** @type {Passage} */ passage) => isExact(passage) && /[A-Z_:(.]/.test(query);
+  const [passage] = allPassages
+    .filter(({ part, kind, title }) =>
+      part.isApi && kind && squeezed(`::${title}`).endsWith(squeezed(`::${name}`)))
+    .sort((a, b) => Number(isCode(b)) - Number(isCode(a)) ||
+      Number(isValue(a)) - Number(isValue(b)) || a.page.localeCompare(b.page) ||
+      Number(isExact(b)) - Number(isExact(a)) || depth(a) - depth(b));
+  if (!passage) return null;
+  const isReplicaMethod = passage.kind === "function" && /::Replica::/.test(passage.title);
+  const isOrdinary = !isReplicaMethod && (isValue(passage) || isTopic(query));
+  return { passage, isFirst: isCode(passage) || !isOrdinary };
+}
+
+/** Whether the book has these words in a heading, or as a term. @param {string} query */
+function isTopic(query) {
+  const name = nameOf(query);
+  return allPassages.some(({ page, part, title, terms }) =>
+    (part.label === "chapter" || /^docs\/(glossary|questions)$/.test(page)) &&
+    (` ${nameOf(title)} `.includes(` ${name} `) || terms.some((term) => nameOf(term) === name)));
+}
+
 /** @param {string} query */
 function searchBook(query) {
   const words = parseQuery(query);
   const found = byRelevance(words, query.match(TECHNICAL_NAME) ?? []);
   const declarations = declarationsNamed(query);
   const looksLikeCode = /^\S*(_|::|[A-Z]|\.h|\.cpp|\(\))\S*$/.test(query);
-  const results = new Set([
+  const ranked = [...new Set([
     ...(/^--|_|::|\.h$|\.cpp$|\(\)/.test(query) ? [] : proseNamed(query, found)),
     ...(looksLikeCode ? declarations : []),
     ...quoting(query, found),
     ...found.filter(({ part }) => part.tier === PROSE).slice(0, BEFORE_DECLARATION),
     ...declarations.slice(0, 1),
     ...found.filter(({ part }) => part.tier !== INTERNALS),
-  ]);
+  ])];
+  const api = apiNamed(query);
+  if (api) ranked.splice(api.isFirst ? 0 : BEFORE_API, 0, api.passage);
+  const results = new Set(ranked);
   const internals = found.filter((each) => !results.has(each));
   const marked = LITERAL.test(query) ? [new Map([[query, LITERAL_WEIGHT]]), ...words] : words;
   return { words: marked, results: [...results], internals };

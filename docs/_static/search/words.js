@@ -21,6 +21,7 @@ const STOP_WORDS = new Set(`
   anything anyone something either else even except instead rather whether while within into upon
   might may shall had having our us here ensure ensures ensured require requires required deal deals
   describe consider considered context
+  getting got happening
 `.trim().split(/\s+/));
 
 // Each line has words that learners use for one idea. Stemming covers their regular forms.
@@ -45,6 +46,10 @@ const SYNONYMS = [
   "retry retried duplicate twice once idempotent",
   "isolated partition disconnected",
   "grow increase increment rise large big huge",
+  "stop prevent avoid",
+  "limit bound cap",
+  "forever unbounded endless indefinitely",
+  "small shrink short",
   "clear reset",
   "old previous earlier late delayed",
   "random randomized jitter",

@@ -101,6 +101,8 @@ inBook('a question in other words finds its answer first', 'search.html', {}, as
     'leader crashes after commit': 'what-if-the-leader-commits-an-entry-and-crashes',
     'persist commit_index': 'why-isn-t-commitindex-persisted',
     'request timeout': 'my-write-timed-out',
+    'what stops the log from getting too big': 'does-the-log-grow-forever',
+    'unbounded log growth': 'does-the-log-grow-forever',
     'Can followers serve reads?': 'can-followers-serve-reads',
   })) {
     const { href } = await first(query);
@@ -177,7 +179,8 @@ inBook("the search folds away the library's internals", 'search.html', { hash: '
   async (page) => {
     await results(page);
     const names = await page.locator('#search-results a').allTextContents();
-    assert.equal(names.find((name) => name.includes('::')), 'plain::Replica');
+    assert.deepEqual(names.filter((name) => name.includes('::')).slice(0, 2),
+      ['raft::net::Replica', 'plain::Replica']);
     const internals = page.locator('#search-results small:visible', { hasText: 'internals' });
     assert.equal(await internals.count(), 0);
     await page.click('#search-results summary');
