@@ -107,13 +107,13 @@ class Compare(ReaderTest):
                       f"difference in role disappears: {place} ", self.first_difference(10))
 
     def test_a_function_is_found_by_its_work_and_not_by_its_name(self) -> None:
-        self.plant_in_own_words("        confirmed_round.clear();\n", "")
+        self.plant_in_own_words("        append(Entry{current_term});\n", "")
         header = self.folder / "raft.h"
         swapped = {"become_leader": "become_follower", "become_follower": "become_leader"}
         header.write_text(re.sub("become_(leader|follower)", lambda name: swapped[name[0]],
                                  header.read_text(encoding="utf-8")), encoding="utf-8")
         self.assertRegex(self.first_difference(10), "Like the book's become_leader, your "
-                         r"become_follower wrote \w+. But it did not write confirmed_round")
+                         r"become_follower wrote \w+. But it did not write log")
 
     def test_a_function_that_did_nothing_is_known_from_another_step(self) -> None:
         self.plant_in_own_words("send(incoming.from, AppendEntriesReply{false, 0, last_index()});",
@@ -142,10 +142,10 @@ class Compare(ReaderTest):
         self.assertIn("The book's receive returned early", self.first_difference(10))
 
     def test_a_negated_condition_may_crash_or_loop(self) -> None:
-        self.plant_in_own_words("        confirmed_round.clear();\n",
+        self.plant_in_own_words("        append(Entry{current_term});\n",
                                 "        if (role != Role::leader) std::abort();\n"
                                 "        if (role != Role::leader) for (volatile int i = 1; i;) {}\n")
-        self.assertRegex(self.first_difference(10), "your become_leader .* write confirmed_round")
+        self.assertRegex(self.first_difference(10), "your become_leader .* did not write log")
 
 
 if __name__ == "__main__":

@@ -120,6 +120,10 @@ std::vector<BookGuard> books_guards(const CodeListing& books, std::string_view n
   }
   std::ranges::stable_sort(
       guards, {}, [](const BookGuard& guard) { return std::pair(!guard.returns, guard.calls); });
+  // Most early returns skip a call that could lead to any action in the end.
+  const int nearest = guards.empty() ? 0 : guards.front().calls;
+  std::erase_if(guards,
+                [&](const BookGuard& guard) { return guard.returns && guard.calls > nearest; });
   return guards;
 }
 

@@ -40,7 +40,7 @@ struct BookGuard {
   bool returns;  ///< its function ended early
   int calls;     ///< between its function and the action
 };
-/// At most one for each function. Early returns come first, and then those nearest to the action.
+/// At most one for each function. The early returns that are nearest to the action come first.
 std::vector<BookGuard> books_guards(const CodeListing& books, std::string_view name,
                                     const ProgramSource& source);
 

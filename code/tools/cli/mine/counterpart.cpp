@@ -56,6 +56,7 @@ void add_shared_actions(std::vector<SharedAction>& shared, const StatementLog& y
     for (std::size_t i = 0; i < actions.size(); ++i) pair_up(actions[i], effects[i]);
   } else if (effects.size() > actions.size() || are_all_inside) {
     pair_up(actions.back(), effects.back());
+    if (effects.size() < actions.size()) pair_up(actions.front(), effects.front());
   }
 }
 
@@ -64,12 +65,13 @@ std::vector<SharedAction> shared_actions(const StatementLog& yours, const CodeLi
                                          std::string_view disputed) {
   std::set<std::string_view> names;
   for (const StatementLog::Effect& effect : yours.effects) names.insert(effect.name);
-  // If no other function of the book's has the disputed action, the reader's takes it for this one.
+  // The disputed action counts only if this function alone takes it, and the reader's program took
+  // it without producing the value that differs.
   const auto is_elsewhere = [&](const CallChain& chain) {
     return chain.back().function != function;
   };
   if (names.contains(disputed) &&
-      std::ranges::any_of(books_actions(books, disputed), is_elsewhere)) {
+      (yours.writer || std::ranges::any_of(books_actions(books, disputed), is_elsewhere))) {
     names.erase(disputed);
   }
   std::vector<SharedAction> shared;
@@ -90,6 +92,12 @@ std::size_t call_with_all(const StatementLog& yours, const std::vector<SharedAct
   });
   const std::optional<std::size_t> caller = yours.calls[call].caller;
   return is_one_call && caller && !yours.dispatches(*caller) ? yours.owner_of(*caller) : call;
+}
+
+std::size_t count_names(const std::vector<SharedAction>& shared) {
+  std::set<std::string_view> names;
+  for (const SharedAction& action : shared) names.insert(action.effect.name);
+  return names.size();
 }
 
 int depth_of(const StatementLog& log, const StatementLog::Effect& effect) {
@@ -149,7 +157,7 @@ std::optional<Counterpart> find_counterpart(const StatementLog& yours, const Cod
     };
     const SharedAction& evidence =
         is_inside(nearest) ? nearest : *std::ranges::find_if(shared, is_inside);
-    return Counterpart{call, outer, evidence.effect};
+    return Counterpart{call, outer, evidence.effect, count_names(shared)};
   }
 
   // A function for the two statements of one block looks like a wrapper once it has lost one.
@@ -158,7 +166,7 @@ std::optional<Counterpart> find_counterpart(const StatementLog& yours, const Cod
                         name != "respond" && !is_message_name(name);
   const std::size_t statement = nearest.effect.statement;
   const std::size_t call = yours.owner_of(is_block ? statement : yours.past_wrappers(statement));
-  return Counterpart{call, outer_call, nearest.effect, /*is_neighbor=*/true};
+  return Counterpart{call, outer_call, nearest.effect, count_names(shared), /*is_neighbor=*/true};
 }
 
 std::optional<UsualCounterpart> find_usual_counterpart(const AgreeingSteps& steps,

@@ -19,6 +19,7 @@ struct Counterpart {
   std::size_t call;
   std::size_t outer_call;       ///< the innermost one that has all of the shared work
   StatementLog::Effect shared;  ///< an action that both take
+  std::size_t shared_count;     ///< of the variables and types of message in such actions
   bool is_neighbor = false;     ///< the book takes that action in the same paragraph
 };
 

@@ -101,7 +101,9 @@ std::vector<DifferenceGroup> DifferenceGroups::ranked_for_test() const {
   std::vector<DifferenceGroup> groups = with_open_delays(Concern::safety);
   std::ranges::stable_sort(groups, {}, [](const DifferenceGroup& group) {
     const Concern concern = group.concern == Concern::storage ? Concern::timer : group.concern;
-    return std::pair(concern, concern == Concern::safety ? group.step->at : -group.latest);
+    const bool was_harmful = group.difference->concern <= Concern::progress;  // until it caught up
+    return std::tuple(concern, !was_harmful,
+                      concern == Concern::safety ? group.step->at : -group.latest);
   });
   return groups;
 }

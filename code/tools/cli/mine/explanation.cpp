@@ -30,10 +30,10 @@ bool Explanation::add_decisive_condition(const Evidence& evidence,
   statement = found->statement;
   is_complete = found->other_differences == 0;
   const bool outcome = log.statements[statement].outcome.value_or(false);
-  lines.add(statement, fmt::format("In your {}, this condition was {}. If it is made {}, the "
-                                   "difference in {} disappears:",
-                                   log.function_of(statement).name, outcome, !outcome,
-                                   evidence.difference.name));
+  lines.add(statement,
+            fmt::format("In your {}, this condition was {}. If it is made {}, the "
+                        "difference in {} disappears:",
+                        log.function_of(statement).name, outcome, !outcome, evidence.name));
   lines.add_inputs(statement);
   return true;
 }

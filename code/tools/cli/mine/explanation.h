@@ -54,6 +54,9 @@ std::string action_text(std::string_view name, Tense tense);
 
 /// The book's program wrote a value or sent a message, and the reader's did not.
 Explanation explain_missing_action(const Evidence& evidence);
+/// Correct lines go wrong if they use a variable that only the book's program wrote earlier in the
+/// step. This puts the function that should have written it before them.
+void add_missing_input(Explanation& found, const Evidence& evidence);
 /// The reader's program did so, and the book's decided against it. The log must have a writer.
 Explanation explain_extra_action(const Evidence& evidence);
 

@@ -52,6 +52,10 @@ void LineList::add(std::size_t statement, const std::string& reason) {
   add(log_.function_of(statement), log_.statements[statement].line, reason);
 }
 
+void LineList::add_first(const marks::Function& function, const std::string& reason) {
+  lines_.insert(lines_.begin(), named_line(function, function.line, reason));
+}
+
 void LineList::add_caller(std::size_t statement) {
   const StatementLog::Call& call = log_.calls[log_.owner_of(statement)];
   if (!call.caller || log_.dispatches(*call.caller)) return;

@@ -29,6 +29,8 @@ class LineList {
   /// Adds the lines at which helpers returned a value to the statement.
   void add_helpers(std::size_t statement, int depth = 2);
 
+  void add_first(const marks::Function& function, const std::string& reason);
+  const std::vector<NamedLine>& all() const { return lines_; }
   std::vector<NamedLine> take() && { return std::move(lines_); }
 
  private:

@@ -15,6 +15,20 @@
 namespace raft::mine {
 namespace {
 
+std::string quote_of(const BookLine& line) {
+  return fmt::format("In this step, the book's {} ran this line: {}", line.function_name(),
+                     line.code());
+}
+
+// The evidence that a function is the counterpart of the line's.
+std::string likeness(const StatementLog& log, const Counterpart& found, const BookLine& line) {
+  const marks::Function& function = *log.calls[found.call].function;
+  const marks::Function& actor = log.function_of(found.shared.statement);
+  return fmt::format("Like the book's {}, your {} {}{}", line.function_name(), function.name,
+                     action_text(found.shared.name, Tense::past),
+                     &actor == &function ? "" : fmt::format(" (in {})", actor.name));
+}
+
 class MissingAction {
  public:
   explicit MissingAction(const Evidence& evidence)
@@ -62,14 +76,18 @@ class MissingAction {
     });
   }
 
-  void quote(const BookLine& line) {
-    result_.books_line = fmt::format("In this step, the book's {} ran this line: {}",
-                                     line.function_name(), line.code());
+  // Whether the call did something that the book's whole step did not.
+  bool does_more(std::size_t call) const {
+    return has_effect(call, [&](const Effect& effect) { return evidence_.is_extra(effect); });
   }
+
+  bool is_disputed(const Counterpart& found) const { return found.shared.name == evidence_.name; }
+
+  void quote(const BookLine& line) { result_.books_line = quote_of(line); }
 
   void follow(const CallChain& chain) {
     for (const BookLine& line : std::views::reverse(chain)) {
-      const auto here = find_counterpart(log_, evidence_.books, line, evidence_.name);
+      auto here = find_counterpart(log_, evidence_.books, line, evidence_.name);
       if (&line == &chain.front()) {
         // A step's own function does several jobs, so only a neighboring line is evidence.
         if (here && here->is_neighbor) return explain_in_step(*here, line);
@@ -80,6 +98,9 @@ class MissingAction {
       }
       const auto usual = find_usual_counterpart(evidence_.agreeing, line);
       const auto usual_call = usual ? last_call_of(usual->function) : std::nullopt;
+      // One shared action can be a coincidence: heartbeats clear a set that stepping down does too.
+      if (here && here->shared_count == 1 && does_more(here->call) && !is_disputed(*here))
+        here.reset();
       if (here && usual && !usual_call && explain_other_call(*here, *usual, line)) return;
       if (here) return explain_in_step(*here, line);
       if (usual_call) return explain_usual(*usual_call, *usual, line);
@@ -93,8 +114,7 @@ class MissingAction {
   bool explain_other_call(const Counterpart& here, const UsualCounterpart& usual,
                           const BookLine& line) {
     const StatementLog::Call& call = log_.calls[here.call];
-    const auto is_extra = [&](const Effect& effect) { return evidence_.is_extra(effect); };
-    if (!call.caller || !has_effect(here.call, is_extra)) return false;
+    if (!call.caller || !does_more(here.call)) return false;
     const std::size_t outer = log_.owner_of(*call.caller);
     if (try_conditions([&](std::size_t i) { return log_.owner_of(i) == outer; })) return true;
     result_.lines.add(
@@ -120,12 +140,7 @@ class MissingAction {
       return log_.owner_of(i) == 0 || log_.owner_of(i) == found.call;
     };
     if (try_conditions(is_candidate) || explain_other_recipients()) return;
-    const marks::Function& function = *log_.calls[found.call].function;
-    const marks::Function& actor = log_.function_of(found.shared.statement);
-    const std::string helper = &actor == &function ? "" : fmt::format(" (in {})", actor.name);
-    explain_lack(found.call,
-                 fmt::format("Like the book's {}, your {} {}{}. But", line.function_name(),
-                             function.name, action_text(found.shared.name, Tense::past), helper));
+    explain_lack(found.call, likeness(log_, found, line) + ". But");
     result_.statement = *log_.ancestor_in(found.call, found.shared.statement);
   }
 
@@ -272,6 +287,34 @@ class MissingAction {
 
 Explanation explain_missing_action(const Evidence& evidence) {
   return MissingAction(evidence).explain();
+}
+
+void add_missing_input(Explanation& found, const Evidence& evidence) {
+  const StatementLog& log = evidence.yours;
+  for (const std::string_view name : server_variable_names()) {
+    const auto user = std::ranges::find_if(found.lines.all(), [&](const NamedLine& line) {
+      return mentions(tokenize_source(line.text, 1), name);
+    });
+    const auto is_earlier_write = [&](const StatementLog::Effect& effect) {
+      return effect.name == name && effect.statement <= found.statement;
+    };
+    if (user == found.lines.all().end() || std::ranges::any_of(log.effects, is_earlier_write))
+      continue;
+    const std::vector<CallChain> actions = books_actions(evidence.books, name);
+    if (actions.empty()) continue;
+    const BookLine& line = actions.front().back();
+    const auto counterpart = find_counterpart(log, evidence.books, line, name);
+    if (!counterpart || !counterpart->is_neighbor) continue;
+    // Only an earlier part of the step can have been meant to prepare the variable.
+    const auto& [function, caller, last, is_lambda] = log.calls[counterpart->call];
+    if (counterpart->shared.statement >= found.statement) continue;
+    if (counterpart->call == log.owner_of(found.statement)) continue;
+    found.books_line = quote_of(line);
+    found.statement = counterpart->shared.statement;
+    return found.lines.add_first(
+        *function, fmt::format("{}. But it did not write {} before line {} used it:",
+                               likeness(log, *counterpart, line), name, user->number));
+  }
 }
 
 }  // namespace raft::mine

@@ -24,6 +24,7 @@ std::string_view effect_name(const Difference& difference) {
 
 // Of the statements that led to a message, the innermost that builds it.
 std::optional<std::size_t> message_builder(const StatementLog& log, std::string_view type) {
+  if (!is_message_name(type)) return std::nullopt;
   for (std::optional<std::size_t> statement = log.writer; statement;) {
     const std::size_t call = log.statements[*statement].call;
     for (std::size_t i = *statement + 1; i-- > 0;) {
@@ -55,7 +56,14 @@ std::size_t value_source(const Evidence& evidence) {
     if (evidence.difference.field == "term") return *log.writer;
     // A helper for rejections always builds the same verdict.
     const auto builder = message_builder(log, evidence.name);
-    return builder && !evidence.difference.is_decision ? *builder : log.past_wrappers(*log.writer);
+    if (!builder || evidence.difference.is_decision) return log.past_wrappers(*log.writer);
+    const SourceTokens tokens = log.tokens_at(*builder);
+    const bool has_argument =
+        std::any_of(std::ranges::find(tokens, evidence.name, &SourceToken::text), tokens.end(),
+                    [&](const SourceToken& token) {
+                      return has_parameter(log.function_of(*builder), token.text);
+                    });
+    return has_argument ? log.past_wrappers(*builder) : *builder;
   }
   std::size_t source = evidence.name == "log" ? log.past_wrappers(*log.writer) : *log.writer;
   while (stores_argument(log, source)) {
@@ -85,7 +93,8 @@ Explanation explain_wrong_value(const Evidence& evidence) {
   };
   Explanation result{.lines = LineList(log), .statement = write};
   add(result, write, number);
-  const std::size_t action = log.past_wrappers(*log.writer);
+  const std::size_t action =
+      message_builder(log, evidence.name).value_or(log.past_wrappers(*log.writer));
   if (action > write) add(result, action, log.statements[action].line);
   result.lines.add_inputs(write);
   result.lines.add_condition(write);
@@ -142,7 +151,9 @@ Explanation explain(const Evidence& evidence, const StatementLog& books) {
     return explain_missing_action(evidence);
   }
   const bool is_extra = evidence.difference.is_decision && evidence.difference.field.empty();
-  return is_extra ? explain_extra_action(evidence) : explain_wrong_value(evidence);
+  Explanation found = is_extra ? explain_extra_action(evidence) : explain_wrong_value(evidence);
+  if (!found.is_complete) add_missing_input(found, evidence);
+  return found;
 }
 
 // In a near-copy of the book's program, a line that differs from the book's text says more.

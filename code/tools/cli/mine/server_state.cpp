@@ -2,8 +2,17 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 namespace raft::mine {
+namespace {
+
+bool have_same_values(const ServerState::Indexes& one, const ServerState::Indexes& other) {
+  const auto nonzero = std::views::filter([](const auto& element) { return element.second != 0; });
+  return std::ranges::equal(one | nonzero, other | nonzero);
+}
+
+}  // namespace
 
 // Chapter 2's server has no log, and keeps this placeholder.
 ServerState::ServerState() : log{Entry{Term{0}, EntryKind::no_op, {}}} {}
@@ -59,6 +68,12 @@ std::vector<std::string_view> changed_variables(const ServerState& before,
   RAFT_COMPARE(role)
   RAFT_COMPARE(pending_change)
 #undef RAFT_COMPARE
+  // Reading one of these with operator[] adds a 0.
+  if (have_same_values(before.next_index, after.next_index)) std::erase(names, "next_index");
+  if (have_same_values(before.match_index, after.match_index)) std::erase(names, "match_index");
+  if (have_same_values(before.confirmed_round, after.confirmed_round)) {
+    std::erase(names, "confirmed_round");
+  }
   const bool has_same_start = before.log_start == after.log_start;
   if (!has_same_start || before.snapshot != after.snapshot || before.log != after.log) {
     names.emplace_back("log");

@@ -204,13 +204,14 @@ std::size_t StatementLog::past_wrappers(std::size_t statement) const {
   if (!call.caller || !has_single_action(*call.function) || dispatches(*call.caller)) {
     return statement;
   }
-  if (std::ranges::contains(calls, std::optional(statement), &Call::caller)) {
-    // A function that decides whether to call another has a job of its own, and so has a handler.
-    const Call& outer = calls[owner_of(*call.caller)];
-    const bool is_handler =
-        !outer.caller || (has_single_action(*outer.function) && dispatches(*outer.caller));
-    if (call.function->sites.size() > 1 || is_handler) return statement;
-  }
+  // A function that decides whether to call another has a job of its own, and so has a handler.
+  const Call& outer = calls[owner_of(*call.caller)];
+  const bool is_forwarded =
+      outer.caller && has_single_action(*outer.function) && dispatches(*outer.caller);
+  const bool has_condition = call.function->sites.size() > 1;
+  const bool makes_call = std::ranges::contains(calls, std::optional(statement), &Call::caller);
+  if (has_condition && is_forwarded) return statement;
+  if (makes_call && (has_condition || is_forwarded || !outer.caller)) return statement;
   return past_wrappers(*call.caller);
 }
 

@@ -133,7 +133,7 @@ class VariableComparison : VariableComparer {
     if (yours_.role == RoleName::leader) {
       if (step_.yours.output.idle != step_.books.output.idle) return;  // the messages show it
       const bool sends_again = is_tick && !step_.yours.output.idle && yours_.ticks > books_.ticks;
-      concern = sends_again ? progress : design;
+      concern = sends_again ? progress : timing;  // it may have another timer for heartbeats
     } else if (before_.role == RoleName::leader || stays_with_leader()) {
       concern = timer;
     }

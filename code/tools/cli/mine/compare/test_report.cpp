@@ -42,7 +42,8 @@ std::string test_note(Concern concern, const TestFailure& failure) {
   if (concern == Concern::safety) return "A difference of this kind can break safety.";
   if (failure.names_a_choice) return "The test assumes one of the book's choices.";
   if (concern == Concern::storage) return "Unless your format differs, check this first.";
-  return concern == Concern::progress ? "A difference of this kind can stall a cluster." : "";
+  if (concern == Concern::progress) return "A difference of this kind can stall a cluster.";
+  return "A difference of this kind is not always a mistake, so the cause may be elsewhere.";
 }
 
 }  // namespace
@@ -51,6 +52,9 @@ std::string test_report(const TestRun& run, const TestFailure& failure, const So
                         const Screen& screen) {
   std::vector<DifferenceGroup> groups = run.in_failing_case.groups.ranked_for_test();
   std::ranges::move(run.in_earlier_cases.groups.ranked_for_test(), std::back_inserter(groups));
+  std::ranges::stable_partition(groups, [](const DifferenceGroup& group) {
+    return group.difference->concern != Concern::timing;
+  });
   const auto locate = [&](const DifferenceGroup& group) {
     const DifferingStep& step = *group.step;
     const ServerState state = step.yours.state();
