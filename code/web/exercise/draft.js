@@ -73,7 +73,7 @@ export class Draft {
   }
 
   forgetHints() {
-    if (this.facts.hints) this.#remove(({ hints: _, ...others }) => others);
+    if (this.facts.hints) this.#remove((facts) => ({ ...facts, hints: undefined }));
   }
 
   /** `save` can only add facts. @param {(facts: Facts) => Facts} without */
