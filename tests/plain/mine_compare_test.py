@@ -141,10 +141,18 @@ class Compare(ReaderTest):
         self.plant_in_own_words("            reject_stale(incoming);\n            return;\n", "")
         self.assertIn("The book's receive returned early", self.first_difference(10))
 
+    def test_a_correct_line_that_uses_an_unprepared_variable_comes_second(self) -> None:
+        self.plant_in_own_words("        next_index.insert_or_assign(peer, log.size());\n", "")
+        self.edit("previous = next_index[peer] - 1;", "next = next_index[peer];")
+        self.edit("if (previous < log.start) {", "if (next <= log.start) {")
+        self.edit("const auto stop =", "const auto previous = next - 1;\nconst auto stop =")
+        self.assertRegex(self.first_difference(10),
+                         r"your (become_leader|startTracking) .* did not write next_index before")
+
     def test_a_negated_condition_may_crash_or_loop(self) -> None:
-        self.plant_in_own_words("        append(Entry{current_term});\n",
-                                "        if (role != Role::leader) std::abort();\n"
-                                "        if (role != Role::leader) for (volatile int i = 1; i;) {}\n")
+        self.plant_in_own_words("append(Entry{current_term});",
+                                "if (role != Role::leader) std::abort();\n"
+                                "if (role != Role::leader) for (volatile int i = 1; i;) {}")
         self.assertRegex(self.first_difference(10), "your become_leader .* did not write log")
 
 

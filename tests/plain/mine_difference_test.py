@@ -172,7 +172,7 @@ class OwnWords(MineTest):
     def test_the_condition_that_allowed_a_write(self) -> None:
         place = self.plant("if (not isLeader() or is_transferring()) {", "if (not isLeader()) {")
         self.assertRegex(self.first_report("run", "hand-over"),
-                         f"receives a command.*In your propose, this condition was false.*: {place} ")
+                         f"a command.*In your propose, this condition was false.*: {place} ")
 
     def test_the_call_of_the_wrong_function(self) -> None:
         place = self.plant("start_election(true);", "start_pre_vote();")

@@ -29,6 +29,13 @@ std::string likeness(const StatementLog& log, const Counterpart& found, const Bo
                      &actor == &function ? "" : fmt::format(" (in {})", actor.name));
 }
 
+std::optional<std::size_t> first_run_of(const StatementLog& log, const NamedLine& line) {
+  for (std::size_t i = 0; i < log.statements.size(); ++i) {
+    if (log.statements[i].line == line.number && log.function_of(i).path == line.path) return i;
+  }
+  return std::nullopt;
+}
+
 class MissingAction {
  public:
   explicit MissingAction(const Evidence& evidence)
@@ -295,25 +302,25 @@ void add_missing_input(Explanation& found, const Evidence& evidence) {
     const auto user = std::ranges::find_if(found.lines.all(), [&](const NamedLine& line) {
       return mentions(tokenize_source(line.text, 1), name);
     });
+    if (user == found.lines.all().end()) continue;
+    const std::optional<std::size_t> use = first_run_of(log, *user);
     const auto is_earlier_write = [&](const StatementLog::Effect& effect) {
-      return effect.name == name && effect.statement <= found.statement;
+      return effect.name == name && effect.statement <= use;
     };
-    if (user == found.lines.all().end() || std::ranges::any_of(log.effects, is_earlier_write))
-      continue;
+    if (!use || std::ranges::any_of(log.effects, is_earlier_write)) continue;
     const std::vector<CallChain> actions = books_actions(evidence.books, name);
     if (actions.empty()) continue;
     const BookLine& line = actions.front().back();
     const auto counterpart = find_counterpart(log, evidence.books, line, name);
     if (!counterpart || !counterpart->is_neighbor) continue;
     // Only an earlier part of the step can have been meant to prepare the variable.
-    const auto& [function, caller, last, is_lambda] = log.calls[counterpart->call];
-    if (counterpart->shared.statement >= found.statement) continue;
-    if (counterpart->call == log.owner_of(found.statement)) continue;
+    if (counterpart->shared.statement >= *use || counterpart->call == log.owner_of(*use)) continue;
     found.books_line = quote_of(line);
     found.statement = counterpart->shared.statement;
     return found.lines.add_first(
-        *function, fmt::format("{}. But it did not write {} before line {} used it:",
-                               likeness(log, *counterpart, line), name, user->number));
+        *log.calls[counterpart->call].function,
+        fmt::format("{}. But it did not write {} before line {} used it:",
+                    likeness(log, *counterpart, line), name, user->number));
   }
 }
 
