@@ -85,7 +85,8 @@ Rephrased rephrased_yes_no(std::string_view answer, std::string_view question) {
   const auto verb = std::ranges::find_if(asked, [](const std::string& word) {
     return is_word_in(word, "is are can could do does would");
   });
-  if (verb == asked.end()) return std::nullopt;
+  // After "what do they reply", "they don't" is not the reply "no".
+  if (verb == asked.end() || has_phrase(question, {"what"})) return std::nullopt;
   if (phrase == *verb) return "yes";
   if (phrase == *verb + " not" || phrase == *verb + "nt") return "no";
   if (*verb == "is") {

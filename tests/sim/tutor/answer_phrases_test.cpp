@@ -88,6 +88,8 @@ TEST(AnswerPhrases, AChoiceInAnotherForm) {
         "# One of: entries, the snapshot\n");
   check("what do they reply", "nothing", {"none", "no reply"}, {"no", "yes"},
         "# One of: yes, no, nothing\n");
+  check("what do they reply", "no", {"nope"}, {"they don't", "no reply"},
+        "# One of: yes, no, nothing\n");
   check("is there an order", "unknown", {"maybe", "can't tell"}, {"there is", "there isn't"},
         "# One of: yes, no, unknown\n");
 }
