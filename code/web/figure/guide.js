@@ -41,7 +41,7 @@ class Guide {
     this.moments = this.steps.map((step) =>
       step.querySelector('a.moment')?.getAttribute('data-moment') ??
         step.querySelector('.guide-frame')?.getAttribute('data-event'));
-    [this.player] = all('.figure');
+    this.player = all('.figure')[0];
     const [viewer] = all('.guide-viewer');
     this.viewer = viewer && new GuideViewer(viewer, all('.guide-frame'), this);
     /** @type {any} The Figure of figure.js, once it is loaded. */

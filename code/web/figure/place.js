@@ -40,7 +40,8 @@ export class PlaceKeeper {
   #hash = null;
   /** @type {Place | null} The place that is being restored. It must not be overwritten. */
   #restoring = null;
-  #timer = 0;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #timer;
 
   /** @param {Figures} figures */
   constructor(figures) {
