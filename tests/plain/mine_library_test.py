@@ -120,7 +120,7 @@ class Solution(LibraryTest):
     def test_a_step_shows_the_readers_lines(self) -> None:
         self.mine("run", "slow-sync", "--quiet", "--trace", "run.html")
         self.assertIn("election_timeout + election_delay", self.read("run.html"))
-        report = self.mine("run", "slow-sync", "--why", "10ms")
+        report = self.mine("run", "slow-sync", "--why", "11ms")
         self.assertRegex(report, r"library_raft\.h")
         self.assertNotIn("// panel:", report)
 
