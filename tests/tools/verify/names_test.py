@@ -43,7 +43,7 @@ def called_functions(chapter: int) -> set[str]:
 
 
 def is_optional(function: str) -> bool:
-    guard = re.compile(rf"if constexpr \(requires {{[^}}]*\b{re.escape(function)}\(")
+    guard = re.compile(rf"if constexpr \(requires {{[^}}(]*\b{re.escape(function)}\(")
     return any(guard.search(file.read_text(encoding="utf-8")) for file in TESTS.glob("*.h"))
 
 
