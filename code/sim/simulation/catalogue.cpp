@@ -10,7 +10,6 @@
 #include "sim/simulation/chapter_nodes.h"
 #include "sim/simulation/library_nodes.h"
 #include "sim/simulation/naive_host.h"
-#include "sim/simulation/removed_names.h"
 #include "sim/simulation/replace_node_type.h"
 
 namespace raft {
@@ -56,14 +55,11 @@ NodeType& variant_of(NodeType& complete, const std::vector<std::string>& without
 }
 
 std::string unknown_node_error(std::string_view name) {
-  const std::string_view successor = advice_for_removed_node(name);
-  return "there is no node '" + std::string(name) + "'; " +
-         (successor.empty() ? advice(name, node_names()) : std::string(successor));
+  return "there is no node '" + std::string(name) + "'; " + advice(name, node_names());
 }
 
 std::string unknown_rule_error(const NodeType& node, const std::string& rule) {
-  std::string remedy(advice_for_removed_rule(rule));
-  if (remedy.empty()) remedy = node.rules.empty() ? "it has none" : advice(rule, node.rules);
+  const std::string remedy = node.rules.empty() ? "it has none" : advice(rule, node.rules);
   return "node '" + node.name + "' has no rule '" + rule + "' to disable; " + remedy;
 }
 

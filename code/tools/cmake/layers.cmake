@@ -41,7 +41,7 @@ piece(stage
   sim/background/naive_replication.cpp sim/simulation/catalogue.cpp sim/simulation/contacts.cpp
   sim/simulation/liveness.cpp sim/simulation/liveness_demand.cpp sim/simulation/naive_host.cpp
   sim/simulation/network.cpp sim/simulation/network_model.cpp sim/simulation/sent_messages.cpp
-  sim/simulation/removed_names.cpp sim/simulation/setup_fields.cpp sim/simulation/stage_setup.cpp
+  sim/simulation/setup_fields.cpp sim/simulation/stage_setup.cpp
   sim/simulation/stage.cpp sim/simulation/stage_clients.cpp sim/simulation/stage_faults.cpp
   sim/simulation/stage_judge.cpp sim/simulation/stage_named_clients.cpp
   sim/simulation/stage_seats.cpp sim/simulation/stage_time.cpp sim/simulation/stepwise_driver.cpp)

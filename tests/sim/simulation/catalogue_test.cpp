@@ -74,13 +74,5 @@ TEST(Catalogue, AnUnknownNameIsRefusedWithWhatThereIsToChooseFrom) {
   EXPECT_THAT(find_node_type("raft", "Membership").error(), HasSubstr("election-restriction"));
 }
 
-TEST(Catalogue, ARemovedNameIsRefusedWithItsReplacement) {
-  EXPECT_THAT(find_node_type("safety").error(), HasSubstr("use plain-safety instead"));
-  EXPECT_THAT(find_node_type("availability", "Stickiness").error(),
-              HasSubstr("use ignore-disruptive-servers instead"));
-  EXPECT_THAT(find_node_type("availability", "ParallelWrite").error(),
-              HasSubstr("set parallel_write = off"));
-}
-
 }  // namespace
 }  // namespace raft::catalogue_test

@@ -245,7 +245,6 @@ class Program(unittest.TestCase):
         self.refused("run", "good.raft", "--without", "ElectionRestricton",
                      because="did you mean 'election-restriction'?")
         self.refused("run", "good.raft", "--node", "storge", because="did you mean 'storage'?")
-        self.refused("run", "good.raft", "--node", "election", because="use plain-election instead")
         self.refused("run", "good.raft", "--trace", "x.png", because=".html, .svg, .jsonl or .txt")
         self.refused("run", "good.raft", "--table", "--quiet", because="only one of")
         self.refused("run", "good.raft", "good.raft", "--trace", "x.svg", because="one file")
