@@ -229,7 +229,7 @@ class TheSetting(unittest.TestCase):
             if flag.startswith("-I../"):
                 self.assertTrue((ROOT / flag[5:]).is_dir(), flag)
 
-    @unittest.skipUnless(shutil.which("clangd"), "there is no clangd here")
+    @unittest.skipUnless(shutil.which("clangd-22"), "clangd-22 is not installed")
     def test_clangd_finds_no_error_in_the_largest_starter(self):
         with tempfile.TemporaryDirectory() as folder:
             house = Path(folder)
@@ -239,7 +239,7 @@ class TheSetting(unittest.TestCase):
             (house / "my/compile_flags.txt").write_text("\n".join(setting.FLAGS), encoding="utf-8")
             file = house / "my/own-raft/own_raft.h"
             shutil.copyfile(ROOT / "exercises/own-raft/starter/own_raft.h", file)
-            said = subprocess.run(["clangd", f"--check={file}"], capture_output=True,
+            said = subprocess.run(["clangd-22", f"--check={file}"], capture_output=True,
                                   encoding="utf-8")
             # It complains, too, when one of its tools for rewriting has nothing to do.
             errors = [line for line in said.stderr.splitlines()
