@@ -154,7 +154,7 @@ try_mine() { # try_mine PROGRAM ARGUMENT...: returns only if the command needs t
       EXERCISE_STACK_FILE=$MINE_RUN/stack "$MINE_RUN/raft-mine" "$@" 2>&4 || status=$?
   } 4>&2 2>/dev/null
   ((status <= 128)) || report_mine_crash "$(kill -l "$status")"
-  [[ $status == "$NEEDS_FULL_PROGRAM" && $program != raft && $program != raft-library ]] || exit "$status"
+  [[ $status == "$NEEDS_FULL_PROGRAM" && ! $program =~ ^raft(-library)?$ ]] || exit "$status"
   rm -rf "$MINE_RUN"
   cd "$CHECKOUT" || exit
   trap_interrupts

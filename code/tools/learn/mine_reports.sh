@@ -36,7 +36,7 @@ report_mine_compile_error() { # report_mine_compile_error LOG
     show_error "The simulator cannot carry your messages, because they differ from the book's."
     usage_error "In $MINE_FOLDER_NAME/raft.h, ${error##*: }." \
       "Use chapter $MINE_CHAPTER's messages, or run this program with its own driver."
-  elif grep -aq '^FAILED: .*\(version.cpp\|node.cpp\|test.cpp\|bin/raft.*-mine\)' "$1" && [[ -n $error ]]; then
+  elif grep -aqE '^FAILED: .*((version|node|test).cpp|bin/raft.*-mine)' "$1" && [[ -n $error ]]; then
     show_error "The simulator cannot use your code in $MINE_FOLDER_NAME:"
     usage_error "" "$(indented_list "$(cut -c 1-400 <<<"${error#*error: }")")" "" \
       "$(describe_required_code)" "$full_log"

@@ -1,6 +1,6 @@
 # raft-mine and raft-run-mine are raft and raft-run with a reader's code linked in, and
-# raft-compare-mine has it with one test of ./learn verify. raft-library-mine is raft with a reader's
-# copy of the library's Raft. code/tools/learn/mine.sh writes the sources in build/mine/sources, and
+# raft-compare-mine has it with one test of ./learn verify. raft-library-mine is raft with a copy
+# of the library's Raft. code/tools/learn/mine.sh writes the sources in build/mine/sources, and
 # builds one of the four.
 set(READERS_SOURCES ${CMAKE_BINARY_DIR}/mine/sources)
 
