@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 4.4)
-project(raft-book VERSION 0.9 LANGUAGES CXX DESCRIPTION "A book that runs: Raft, built chapter by chapter")
+project(raft-book VERSION 0.10 LANGUAGES CXX DESCRIPTION "A book that runs: Raft, built chapter by chapter")
 
 # What is said to the compiler here holds for what is compiled here. Users of the libraries decide for
 # themselves; to another project that takes this folder in, it is a library and no more.

@@ -13,7 +13,7 @@ if(RAFT_GIT_URL)
   FetchContent_Declare(raft GIT_REPOSITORY ${RAFT_GIT_URL} GIT_TAG ${RAFT_GIT_TAG})
   FetchContent_MakeAvailable(raft)
 else()
-  find_package(raft 0.9 REQUIRED COMPONENTS testing OPTIONAL_COMPONENTS net)
+  find_package(raft 0.10 REQUIRED COMPONENTS testing OPTIONAL_COMPONENTS net)
 endif()
 
 # The programs that run on the test cluster. try.cpp is for the book's experiments.

@@ -9,7 +9,7 @@ if(RAFT_GIT_URL)
   FetchContent_Declare(raft GIT_REPOSITORY ${RAFT_GIT_URL} GIT_TAG ${RAFT_GIT_TAG})
   FetchContent_MakeAvailable(raft)
 else()
-  find_package(raft 0.9 REQUIRED COMPONENTS net)
+  find_package(raft 0.10 REQUIRED COMPONENTS net)
 endif()
 
 add_executable(counter counter.cpp)

@@ -70,7 +70,7 @@ Exit status:
   0  The member stopped cleanly.
   1  The member failed. A restart may help.
   2  A restart will not help: the options are invalid, the member was removed
-     from the cluster, or it lost its data directory and has the state 'new'.
+     from the cluster, or its data directory is lost or is an old copy.
 )";
 
 std::string option_usage(const OptionSpec& option) {
