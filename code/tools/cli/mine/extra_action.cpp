@@ -148,7 +148,10 @@ class ExtraAction {
     add_action();
     lines.add_condition(departure_);
     lines.add_inputs(action());
-    if (departure_ == action()) lines.add_caller(action());
+    const std::optional<std::size_t> caller = log_.calls[log_.owner_of(action())].caller;
+    if (departure_ != action() || !caller || log_.dispatches(*caller)) return;
+    lines.add_caller(action());
+    lines.add_condition(*caller);
   }
 
   const Evidence& evidence_;
