@@ -143,6 +143,7 @@ class Compare(ReaderTest):
 
     def test_a_correct_line_that_uses_an_unprepared_variable_comes_second(self) -> None:
         self.plant_in_own_words("        next_index.insert_or_assign(peer, log.size());\n", "")
+        self.edit("        next_index.clear();\n", "")
         self.edit("previous = next_index[peer] - 1;", "next = next_index[peer];")
         self.edit("if (previous < log.start) {", "if (next <= log.start) {")
         self.edit("const auto stop =", "const auto previous = next - 1;\nconst auto stop =")
