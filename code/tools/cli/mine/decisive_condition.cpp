@@ -66,6 +66,7 @@ std::optional<DecisiveCondition> try_negation(const DifferingStep& step, const D
   if (child < 0) return std::nullopt;
   if (child == 0) {
     prepare_trial_process();
+    // NOLINTNEXTLINE(bugprone-exception-escape): the child must end, not unwind into the caller
     [&]() noexcept { ::_exit(trial_status(step, wanted, statement)); }();
   }
   int status = 0;

@@ -8,11 +8,11 @@
 
 #include <memory>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "sim/library_host/election_priorities.h"
 #include "sim/library_host/raft_host.h"
+#include "tools/cli/mine/disabled_rules.h"
 
 namespace raft {
 
@@ -27,19 +27,13 @@ struct ReadersNode {
 ReadersNode readers_node();
 
 template <class Node>
-ReadersNode describe_node(std::vector<std::string_view> rules) {
+ReadersNode describe_node(const std::vector<std::string_view>& rules) {
   const auto make_host = [](const Setup& setup, const Priorities& priorities,
                             RuleSet disabled) -> std::unique_ptr<Host> {
     const plain_host::ServerCall call(disabled);
     return std::make_unique<RaftHost<Node>>(construct_node<Node>(setup, priorities), disabled);
   };
-  return {.rules = std::move(rules),
-          .takes_priorities = takes_priorities<Node>,
-          .make_host = make_host};
-}
-
-namespace mine {
-bool is_disabled(const char* rule);  // see version.h
+  return {.rules = rules, .takes_priorities = takes_priorities<Node>, .make_host = make_host};
 }
 
 }  // namespace raft

@@ -13,6 +13,7 @@
 
 #include "sim/plain_host/database_version.h"
 #include "sim/plain_host/plain_host.h"
+#include "tools/cli/mine/disabled_rules.h"
 #include "tools/cli/mine/message_check.h"
 #include "tools/cli/mine/server_state.h"
 
@@ -30,9 +31,6 @@ struct Version {
 
 /// Defined by the generated source file.
 Version readers_version();
-
-/// Whether the server that this thread is calling must skip the line that is marked with `rule`.
-bool is_disabled(const char* rule);
 
 /// The reader's Storage on the simulated disk, which does not derive from the reader's Disk.
 template <class Storage>
