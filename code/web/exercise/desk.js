@@ -267,7 +267,9 @@ export class Desk {
     const { editor, rehearsal, opened } = this.stage?.playground ?? {};
     if (!rehearsal || !this.stage.isConnected) return;
     editor.run(); // otherwise it waits for a pause in the typing
-    if (![opened.text, this.mine].includes(rehearsal.text)) this.draft.addBackup(rehearsal.text);
+    // The player trims the scenario that it is given.
+    const known = [opened.text, this.stage.dataset.scenario, this.mine].map((text) => text.trim());
+    if (!known.includes(rehearsal.text.trim())) this.draft.addBackup(rehearsal.text);
   }
 
   #closePlayer() {

@@ -16,12 +16,19 @@ import {
   saveOwnRaft,
 } from './own_raft_storage.js';
 import {
+  clearVersionResults,
   keepVersions,
   newVersion,
   ownRaftVersions,
+  restoreVersionResults,
   resumeVersion,
   versionsIn,
 } from './own_raft_versions.js';
+import {
+  clearPlaygroundItems,
+  playgroundItems,
+  restorePlaygroundItems,
+} from './playground_storage.js';
 import {
   asFile,
   conflictsWith,
@@ -95,7 +102,7 @@ class Keeping {
       asFile(everything(), ownRaft(), ownRaftProgress(), ownRaftVersions())));
     this.forget = button('Clear progress', () => this.#forget());
     this.says = h('p', { role: 'status' });
-    /** @type {{exercises: object, raft: object}[]} What each Clear has erased. */
+    /** @type {(() => boolean)[]} Each restores what one Clear has erased, if it can. */
     this.cleared = [];
     this.undo = button('Undo clearing', () => this.#undoClearing());
     this.undo.hidden = true;
@@ -106,8 +113,10 @@ class Keeping {
 
   show(hasExercises) {
     const hasProgress = hasExercises || Object.keys(ownRaftProgress()).length > 0;
-    this.save.disabled = !hasProgress && !ownRaft() && ownRaftVersions().length === 0;
-    this.forget.disabled = !hasProgress;
+    const versions = ownRaftVersions();
+    const hasOldResults = versions.some(({ results }) => Object.keys(results).length > 0);
+    this.save.disabled = !hasProgress && !ownRaft() && versions.length === 0;
+    this.forget.disabled = !hasProgress && !hasOldResults && playgroundItems().length === 0;
   }
 
   async #take() {
@@ -125,24 +134,36 @@ class Keeping {
   }
 
   #forget() {
-    const question = 'Erase all your answers, scenarios, results and progress from this browser?';
-    if (!confirm(ownRaft() ? `${question} Your own Raft's code is kept.` : question)) return;
-    this.cleared.push({ exercises: everything(), raft: ownRaftProgress() });
+    const question = 'Erase all your answers, scenarios, results and progress from this browser? ' +
+      "That includes the playground's earlier versions, which an export does not contain.";
+    const hasRaft = ownRaft() || ownRaftVersions().length > 0;
+    if (!confirm(hasRaft ? `${question} Your own Raft's code is kept.` : question)) return;
+    this.cleared.push(progressRestorer());
     this.undo.hidden = false;
-    this.says.textContent = clearOwnRaftProgress() && forget()
+    this.says.textContent = clearProgress()
       ? 'Your progress was cleared. You can undo that until you leave this page.'
       : `Your progress was not cleared, ${noStorage}.`;
   }
 
   // Whatever the reader has done since stays.
   #undoClearing() {
-    this.cleared = this.cleared.filter(({ exercises, raft }) =>
-      !(takeIn(exercises, false) && importOwnRaftProgress(raft, false)));
+    this.cleared = this.cleared.filter((restore) => !restore());
     this.undo.hidden = this.cleared.length === 0;
     this.says.textContent = this.undo.hidden
       ? 'Your progress was restored.'
       : `Your progress was not restored, ${noStorage}.`;
   }
+}
+
+const clearProgress = () =>
+  clearOwnRaftProgress() && clearVersionResults() && clearPlaygroundItems() && forget();
+
+/** Returns a function that brings back what `clearProgress` would erase now. */
+function progressRestorer() {
+  const [exercises, raft] = [everything(), ownRaftProgress()];
+  const [versions, scenarios] = [ownRaftVersions(), playgroundItems()];
+  return () => takeIn(exercises, false) && importOwnRaftProgress(raft, false) &&
+    restoreVersionResults(versions) && restorePlaygroundItems(scenarios);
 }
 
 const counted = (count) => `${count} ${count === 1 ? 'exercise' : 'exercises'}`;

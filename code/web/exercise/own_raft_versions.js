@@ -57,6 +57,22 @@ export function resumeVersion() {
   if (version && importOwnRaftProgress(version.results, false)) deleteVersion(version.source);
 }
 
+/** Keeps the versions' code. @returns {boolean} false if the storage is disabled */
+export const clearVersionResults = () =>
+  save(ownRaftVersions().map((version) => ({ ...version, results: {} })));
+
+/**
+ * Undoes `clearVersionResults`, except for the versions that have been deleted since.
+ * @param {Version[]} versions
+ * @returns {boolean} false if the storage is disabled or full
+ */
+export function restoreVersionResults(versions) {
+  const sources = [ownRaft(), ...ownRaftVersions().map(({ source }) => source)];
+  if (!keepVersions(versions.filter(({ source }) => sources.includes(source)))) return false;
+  resumeVersion();
+  return true;
+}
+
 /** @param {() => void} listener called when this tab or another may have changed the versions */
 export function onVersionsChanged(listener) {
   addEventListener('storage', (event) => event.key === key && listener());

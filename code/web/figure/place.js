@@ -21,12 +21,16 @@
 
 const SAVE_DELAY = 150; // ms; browsers limit how often a page may change its history
 const LANDMARKS = 'h1, h2, h3, h4, p, li, dt, tr, pre, summary, .scenario';
-// These stick to the window, or have content that scripts replace.
-const UNSTEADY = '.guided > .scenario, .figure, .raft-playground';
+// These stick to the window, or their content changes with the player's state.
+const UNSTEADY = '.guided > .scenario, .figure';
+// Scripts add these or fill them in, so their content differs from one visit to the next.
+const GENERATED = '.raft-playground, .raft-trial, .guide-viewer, .told, .asked, ' +
+  '.exercise-desk > :not(form), .exercise-count, .exercise-keeping';
 
-/** @type {(selector: string) => HTMLElement[]} */
+/** @type {(selector: string) => HTMLElement[]} those that have the same index on every visit */
 const inArticle = (selector) => /** @type {HTMLElement[]} */ (
-  [...document.querySelectorAll(`article :is(${selector})`)]);
+  [...document.querySelectorAll(`article :is(${selector})`)]
+    .filter((element) => !element.closest(GENERATED)));
 
 const pageLoaded = new Promise((resolve) => {
   if (document.readyState === 'complete') resolve(null);
@@ -35,7 +39,7 @@ const pageLoaded = new Promise((resolve) => {
 
 export class PlaceKeeper {
   #landmarks = inArticle(LANDMARKS).filter((element) => !element.closest(UNSTEADY));
-  #folds = /** @type {HTMLDetailsElement[]} */ (inArticle('details:not(.raft-playground *)'));
+  #folds = /** @type {HTMLDetailsElement[]} */ (inArticle('details'));
   /** @type {string | null} The fragment that the next save writes into the address. */
   #hash = null;
   /** @type {Place | null} The place that is being restored. It must not be overwritten. */

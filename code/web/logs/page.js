@@ -3,11 +3,11 @@
  */
 
 import { h } from '../drawing/html.js';
+import { Drafts } from '../playground/drafts.js';
 import { plainFragmentOf } from '../playground/share.js';
 import { fragmentOf, linkToShare, readFragment } from './address.js';
 import { asText, logTable, markedLogs, sections } from './answer_view.js';
 import { Checker } from './checker.js';
-import { loadDraft, saveDraft } from './draft.js';
 import { questionForm } from './practice.js';
 
 /** @typedef {import('./address.js').Shared} Shared */
@@ -55,9 +55,9 @@ class Page {
     this.practiceButton = button('Practice', () => this.#practiceAnother());
     const exampleButtons = Object.entries(examples).map(([name, text]) =>
       button(name, () => this.go({ text })));
-    this.draftButton = button('Your drawing', () => this.go(loadDraft() ?? this.current));
+    this.drafts = new Drafts('raft-logs-draft:', ({ text, term }) => this.go({ text, term }));
     root.replaceChildren(
-      h('p', { class: 'buttons' }, exampleButtons, this.practiceButton, this.draftButton),
+      h('p', { class: 'buttons' }, exampleButtons, this.practiceButton, this.drafts.menu),
       h('div', { class: 'workspace' }, this.editor, this.picture),
       this.exercise, this.verdict, this.actions, this.explanation);
   }
@@ -87,8 +87,7 @@ class Page {
     this.current = shared;
     this.hasShown = true;
     clearTimeout(this.timer);
-    const draft = loadDraft();
-    this.draftButton.hidden = !draft || fragmentOf(draft) === fragmentOf(shared);
+    this.drafts.close();
     if (seed !== undefined) return this.#practice(seed);
     this.text.value = text;
     this.term.value = term;
@@ -98,9 +97,9 @@ class Page {
   #afterPause() {
     clearTimeout(this.timer);
     this.checker.cancel();
+    const { text: before = '' } = this.current;
     this.current = this.#typed();
-    saveDraft(this.current);
-    this.draftButton.hidden = true;
+    this.drafts.typed(before, this.#typed());
     this.root.ariaBusy = 'true';
     this.timer = setTimeout(() => {
       history.replaceState(null, '', fragmentOf(this.current));

@@ -35,12 +35,18 @@ export function openMoment(playground) {
   const [, named] = location.hash.split('&at=');
   // The editor must stay visible, and the moment belongs to another text.
   if (playground.rehearsal.isUnreadable) {
-    return ask(playground.root, new URLSearchParams(named).get('ask'));
+    return showQuestion(playground, new URLSearchParams(named).get('ask'), false);
   }
   const moment = named === undefined ? undefined : readMoment(named, playground.rehearsal.model);
-  ask(playground.root, moment?.question, () => playground.showAllPanes(true));
+  showQuestion(playground, moment?.question, true);
   if (moment === null) playground.settings.warn(noSuchMoment);
   if (!moment) return;
   playground.goTo(moment.n);
   playground.select(moment.choice);
+}
+
+/** Shows a link's question until another scenario opens. `hidesTools` is for the first look. */
+export function showQuestion(playground, question, hidesTools) {
+  playground.opened.question = question;
+  ask(playground.root, question, hidesTools ? () => playground.showAllPanes(true) : null);
 }

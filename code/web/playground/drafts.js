@@ -1,6 +1,7 @@
 /**
- * The reader's scenarios, for the menu "Earlier versions". Each is stored as soon as it is typed or
- * acted on, so nothing that later replaces the editor's text or closes the page has to save it.
+ * The reader's scenarios or log drawings, for the menu "Earlier versions". Each is stored as soon
+ * as it is typed or acted on, so nothing that later replaces the text or closes the page has to
+ * save it.
  *
  * A draft is updated in place only while it grows or is edited line by line. Each has its own key
  * in localStorage, so tabs cannot overwrite each other's.
@@ -8,17 +9,17 @@
 
 import { h } from '../drawing/html.js';
 import { shortened } from '../drawing/words.js';
-import { difference } from './text_history.js';
+import { difference } from '../exercise/text_difference.js';
 
 /**
- * @typedef {object} Run
+ * @typedef {object} Content
  * @property {string} text
- * @property {string | null} bug
- * @property {number | null} described as in share.js
+ * @property {string | null} [bug] of a scenario
+ * @property {number | null} [described] of a scenario, as in share.js
+ * @property {string} [term] the last term of a log drawing
  */
-/** @typedef {Run & { key: string, time: number, isTyped: boolean }} Draft */
+/** @typedef {Content & { key: string, time: number, isTyped: boolean }} Draft */
 
-const prefix = 'raft-playground-draft:';
 // Counted separately, so that clicking around never pushes out a typed scenario.
 const limits = { typed: 100, clicked: 20 };
 const dateFormat = new Intl.DateTimeFormat('en-GB',
@@ -36,8 +37,12 @@ export class Drafts {
   /** @type {Draft[]} */
   #listed = [];
 
-  /** @param {(draft: Draft) => void} open */
-  constructor(open) {
+  /**
+   * @param {string} prefix of the drafts' keys in localStorage
+   * @param {(draft: Draft) => void} open
+   */
+  constructor(prefix, open) {
+    this.prefix = prefix;
     const list = () => this.#list();
     const change = () => {
       const draft = this.#listed[this.menu.selectedIndex - 1];
@@ -51,19 +56,33 @@ export class Drafts {
 
   /**
    * @param {string} before the editor's text before this input
-   * @param {string} text
-   * @param {string | null} bug
+   * @param {Content} content
    */
-  typed(before, text, bug) {
-    const { removed } = difference(before, text);
+  typed(before, content) {
+    const { removed } = difference(before, content.text);
     const replacesMuch = removed.trim().includes('\n') || removed.length > before.length / 2;
-    if (!this.isIn(before) || (replacesMuch && removed.length > 1)) this.current = null;
-    this.#save({ text, bug, described: null }, true);
+    if (!this.isIn(before) || (replacesMuch && removed.length > 1)) this.close();
+    this.#save(content, true);
   }
 
-  /** @param {Run} run after an action */
+  /**
+   * After an undo or redo. Most bring back a stored draft, and copies would push out older ones.
+   * @param {string} before
+   * @param {Content} content
+   */
+  restored(before, content) {
+    if (allDrafts(this.prefix).some((draft) => isSame(draft, content))) this.close();
+    else this.typed(before, content);
+  }
+
+  /** The next change starts a new draft. */
+  close() {
+    this.current = null;
+  }
+
+  /** @param {Content} run after an action */
   acted({ text, bug, described }) {
-    if (!this.isIn(text) || this.current.bug !== bug) this.current = null;
+    if (!this.isIn(text) || this.current.bug !== bug) this.close();
     this.#save({ text, bug, described }, this.current?.isTyped ?? false);
   }
 
@@ -72,28 +91,32 @@ export class Drafts {
     return this.current !== null && text.startsWith(this.current.text);
   }
 
-  /** @param {Run} run @param {boolean} isTyped */
-  #save(run, isTyped) {
+  /** @param {Content} content @param {boolean} isTyped */
+  #save(content, isTyped) {
     const isNew = this.current === null;
-    const key = this.current?.key ?? prefix + crypto.getRandomValues(new Uint32Array(2)).join('-');
-    this.current = { ...run, key, time: Date.now(), isTyped };
+    const key = this.current?.key ??
+      this.prefix + crypto.getRandomValues(new Uint32Array(2)).join('-');
+    this.current = { ...content, key, time: Date.now(), isTyped };
     try {
       localStorage.setItem(key, JSON.stringify(this.current));
       unsaved.delete(key);
-      if (isNew) removeOldest(isTyped);
+      if (isNew) removeOldest(this.prefix, isTyped);
     } catch {
       unsaved.set(key, this.current);
     }
   }
 
   #list() {
-    this.#listed = allDrafts().filter(({ text, bug }, i, all) =>
-      text.trim() && all.findIndex((other) => other.text === text && other.bug === bug) === i);
+    this.#listed = allDrafts(this.prefix).filter((draft, i, all) =>
+      draft.text.trim() && all.findIndex((other) => isSame(other, draft)) === i);
     const options = this.#listed.map((draft) => h('option', { title: draft.text }, labelOf(draft)));
-    const none = h('option', { disabled: '' }, 'You have not changed a scenario yet');
+    const none = h('option', { disabled: '' }, 'You have not changed anything yet');
     this.menu.replaceChildren(heading(), ...(options.length > 0 ? options : [none]));
   }
 }
+
+/** @type {(a: Content, b: Content) => boolean} */
+const isSame = (a, b) => a.text === b.text && a.bug === b.bug && a.term === b.term;
 
 const heading = () => h('option', {}, 'Earlier versions…');
 
@@ -105,9 +128,9 @@ function labelOf({ text, time, isTyped }) {
     `… ${shortened(lines.at(-1), 32)}`;
 }
 
-/** @returns {Draft[]} the newest first */
-function allDrafts() {
-  const stored = storedKeys().filter((key) => !unsaved.has(key)).flatMap((key) => {
+/** @param {string} prefix @returns {Draft[]} the newest first */
+function allDrafts(prefix) {
+  const stored = storedKeys(prefix).filter((key) => !unsaved.has(key)).flatMap((key) => {
     try {
       const draft = JSON.parse(localStorage.getItem(key));
       return typeof draft.text === 'string' && Number.isFinite(draft.time) ? [draft] : [];
@@ -118,8 +141,8 @@ function allDrafts() {
   return [...unsaved.values(), ...stored].sort((a, b) => b.time - a.time);
 }
 
-/** @returns {string[]} */
-function storedKeys() {
+/** @param {string} prefix @returns {string[]} */
+function storedKeys(prefix) {
   try {
     return Object.keys(localStorage).filter((key) => key.startsWith(prefix));
   } catch {
@@ -127,9 +150,9 @@ function storedKeys() {
   }
 }
 
-/** @param {boolean} isTyped */
-function removeOldest(isTyped) {
-  const drafts = allDrafts().filter((draft) => draft.isTyped === isTyped);
+/** @param {string} prefix @param {boolean} isTyped */
+function removeOldest(prefix, isTyped) {
+  const drafts = allDrafts(prefix).filter((draft) => draft.isTyped === isTyped);
   const limit = isTyped ? limits.typed : limits.clicked;
   for (const { key } of drafts.slice(limit)) localStorage.removeItem(key);
 }

@@ -4,7 +4,8 @@
  */
 
 import { h } from '../drawing/html.js';
-import { difference, TextHistory } from './text_history.js';
+import { difference } from '../exercise/text_difference.js';
+import { TextHistory } from './text_history.js';
 
 const pause = 450; // milliseconds without a key, after which the text is run
 // As page.css has them, in pixels.
@@ -12,11 +13,12 @@ const [oneLine, widestLetter, margins] = [19, 7.7, 20];
 
 export class Editor {
   /**
-   * `typed` gets the texts before and after each input, `edited` a text to run and its origin
-   * (text_history.js), and `goToLine` the number of a line.
+   * `typed` gets the texts before and after each input, and `restored` those around an undo or
+   * redo. `edited` gets a text to run and its origin (text_history.js), and `goToLine` the number
+   * of a line.
    */
-  constructor({ typed, edited, goToLine }) {
-    Object.assign(this, { typed, edited, history: new TextHistory() });
+  constructor({ typed, restored, edited, goToLine }) {
+    Object.assign(this, { typed, restored, edited, history: new TextHistory() });
     this.version = null; // the text as of the last input or write
     this.shown = null;
     this.drawn = []; // what each line looks like
@@ -71,7 +73,10 @@ export class Editor {
     this.#write(version);
     if (!before || before.text === this.text) return;
     const isClock = withoutLastRun(before.text) === withoutLastRun(this.text);
-    this.history.record(before, isClock ? 'clock' : null);
+    if (!isClock) this.history.endGroup();
+    // The clock's first tick may also reformat the text, and is undone with the ticks after it.
+    const endsInRun = withoutLastRun(this.text) !== this.text.trimEnd();
+    this.history.record(before, isClock || endsInRun ? 'clock' : null);
   }
 
   // The only place that sets the field's text.
@@ -85,11 +90,13 @@ export class Editor {
   stepHistory(by) {
     const version = this.history.step(by, this.version);
     if (!version) return;
-    const { end } = difference(this.text, version.text);
+    const before = this.text;
+    const { end } = difference(before, version.text);
     this.#write(version);
     this.area.setSelectionRange(end, end);
     this.typing = true;
     this.run();
+    this.restored(before, version.text); // after the run, which may have changed the bug
   }
 
   // ---- typing

@@ -25,7 +25,7 @@ import { nodeText, withBeginning } from './beginning.js';
 import { bookLink } from './book_link.js';
 import { openModule } from './module.js';
 import { Playground } from './playground.js';
-import { keepAcrossReloads } from './reload.js';
+import { historyEntryId, RunKeeper } from './reload.js';
 import { fromBase64, unpacked } from './share.js';
 import { sharedRun } from './shared_run.js';
 import { Trial } from './trial.js';
@@ -85,12 +85,15 @@ async function start(element) {
     const manual = element.dataset.clock === 'manual';
     element.playground = new Playground(element, { ...run, stage, props, layout, full, manual });
     // A manual playground is made for one task or one text. Its runs stay under Earlier versions.
-    const id = layout === 'full' ? 'full' : JSON.stringify(run);
-    const isRestored = !manual && keepAcrossReloads(element.playground, id);
+    const id = layout === 'full' ? historyEntryId() : JSON.stringify(run);
+    const keeper = manual ? null : new RunKeeper(element.playground, id);
+    const isRestored = keeper?.restoreAfterLoad();
     if (shared?.damaged && !isRestored) element.playground.settings.warn(`${damaged} ${instead}`);
     else if (shared && !isRestored) showShared(element.playground, shared);
     element.dataset.state = 'ready';
-    if (layout === 'full') addEventListener('hashchange', () => openShared(element.playground));
+    if (layout === 'full') {
+      addEventListener('popstate', () => followAddress(element.playground, keeper));
+    }
   } catch (error) {
     element.dataset.state = 'failed';
     element.classList.remove('will-run');
@@ -119,13 +122,23 @@ async function handOver(trial, { text, node }) {
 const damaged = 'The scenario in this link cannot be read: the link is damaged or incomplete.';
 const instead = 'The default scenario is shown instead.';
 
-// The address is another.
-async function openShared(playground) {
+// After a pasted link, Back or Forward.
+async function followAddress(playground, keeper) {
+  const id = historyEntryId();
   const shared = await sharedRun(location.hash, playground.props);
+  if (id !== historyEntryId()) return; // the reader has moved on
+  const open = () => openShared(playground, shared);
+  if (keeper) keeper.switchTo(id, open);
+  else open();
+}
+
+// Returns whether there was a scenario to open.
+function openShared(playground, shared) {
   if (shared?.damaged) playground.settings.warn(`${damaged} The current scenario stays open.`);
-  if (!shared?.text) return;
+  if (!shared?.text) return false;
   playground.open(shared.text, 'shared link', shared);
   showShared(playground, shared);
+  return true;
 }
 
 function showShared(playground, { warning }) {

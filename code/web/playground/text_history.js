@@ -46,17 +46,3 @@ export class TextHistory {
     return from.pop();
   }
 }
-
-/**
- * The part in which two texts differ.
- * @param {string} before
- * @param {string} after
- * @returns {{ removed: string, end: number }} `end` is where that part ends in `after`
- */
-export function difference(before, after) {
-  const shorter = Math.min(before.length, after.length);
-  let [prefix, suffix] = [0, 0];
-  while (prefix < shorter && before[prefix] === after[prefix]) ++prefix;
-  while (prefix + suffix < shorter && before.at(-1 - suffix) === after.at(-1 - suffix)) ++suffix;
-  return { removed: before.slice(prefix, before.length - suffix), end: after.length - suffix };
-}

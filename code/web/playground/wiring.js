@@ -7,6 +7,7 @@ import { SpaceTime } from '../drawing/spacetime.js';
 import { TextLog } from '../drawing/textlog.js';
 import { Timeline } from '../drawing/timeline.js';
 import { migrated } from '../exercise/migration.js';
+import { draftPrefix } from '../exercise/playground_storage.js';
 import { ActPanel } from './act_panel.js';
 import { ActionButtons } from './action_buttons.js';
 import { shareMoment } from './address.js';
@@ -72,9 +73,11 @@ export function build(playground, catalogue) {
   playground.acts = new ActPanel({ act, choose, complete: (line) => stage.complete(line) });
   // The pane is redrawn only a few times a second, so a button's message may have arrived.
   playground.acts.root.addEventListener('pointerdown', () => playground.settle());
-  playground.drafts = new Drafts((draft) => openDraft(playground, draft));
+  playground.drafts = new Drafts(draftPrefix, (draft) => openDraft(playground, draft));
+  const contentOf = (text) => ({ text, bug: playground.rehearsal.bug });
   playground.editor = new Editor({
-    typed: (before, text) => playground.drafts.typed(before, text, playground.rehearsal.bug),
+    typed: (before, text) => playground.drafts.typed(before, contentOf(text)),
+    restored: (before, text) => playground.drafts.restored(before, contentOf(text)),
     edited: (text, origin) => playground.edit(text, origin),
     goToLine: (line) => playground.goTo(playground.rehearsal.afterLine(line)),
   });

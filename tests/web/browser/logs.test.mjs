@@ -80,6 +80,31 @@ onPage('the address has the drawing and its last term', {}, async (page) => {
   assert.equal(await page.locator('textarea').inputValue(), typed);
 });
 
+onPage('an edit of an example or in another tab keeps the earlier drawings', {}, async (page) => {
+  const [area, term] = [page.locator('textarea'), page.getByLabel('Last term of the run')];
+  const [address, figure8] = [page.url(), await area.inputValue()];
+  await type(page, 'S1: 1 2 4'); // Figure 8 starts like this
+  await term.fill('9');
+  await click(page, 'Figure 8');
+  await area.pressSequentially('  ');
+
+  const tab = await page.context().newPage();
+  await tab.goto(address);
+  await tab.locator('textarea').press('Control+End');
+  await tab.keyboard.type(' 3');
+  await tab.close();
+
+  const drawings = [];
+  const menu = page.getByLabel('Earlier versions');
+  assert.ok(await menu.isVisible());
+  await menu.focus();
+  for (let index = 1; index < await menu.locator('option').count(); ++index) {
+    await menu.selectOption({ index });
+    drawings.push([(await area.inputValue()).trim(), await term.inputValue()]);
+  }
+  assert.deepEqual(drawings, [[`${figure8} 3`, ''], [figure8, ''], ['S1: 1 2 4', '9']]);
+});
+
 onPage('a link to a section ends at that section', { hash: '#the-last-term' }, async (page) => {
   const { y } = await page.locator('#the-last-term').boundingBox();
   assert.ok(y > -1 && y < 100, `the section starts ${y} px below the top`);

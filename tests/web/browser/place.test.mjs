@@ -129,6 +129,29 @@ inBook("a reload keeps a shared link's question, and the reader's place below it
     assert.match(await page.textContent('.asked'), /Who wins\?/);
   });
 
+inBook("a reload keeps an exercise's folds and place when its versions come and go",
+  'exercises/04-safety/01-who-may-win/exercise.html', on(screens.phone), async (page) => {
+    const openFolds = () => page.locator('article details[open] > summary').allTextContents();
+    const assertReloadKeeps = async (/** @type {string[]} */ folds) => {
+      await page.getByText('To do this exercise in a terminal').evaluate((one) =>
+        one.scrollIntoView({ behavior: 'instant' }));
+      const left = await viewOf(page);
+      await page.reload();
+      await assertView(page, left, folds.join());
+      assert.deepEqual(await openFolds(), folds);
+    };
+    await page.locator('.desk-question input').first().fill('S2');
+    page.once('dialog', (dialog) => dialog.accept());
+    await button(page, 'Start over').click();
+    await page.getByText('Hint 1', { exact: true }).click();
+    await assertReloadKeeps(['Hint 1']);
+
+    await page.locator('.version summary').click();
+    await button(page, 'Delete').click();
+    for (const hint of ['Hint 2', 'Hint 3']) await page.getByText(hint, { exact: true }).click();
+    await assertReloadKeeps(['Hint 1', 'Hint 2', 'Hint 3']);
+  });
+
 // ---- random mixes
 
 /** Returns a seeded generator of whole numbers below its argument. @param {number} seed */

@@ -172,6 +172,79 @@ scene('typing in the middle keeps the caret, and can be undone', async (page) =>
   assert.equal(await text(page), `seed 4\n${elected}`);
 });
 
+for (const [name, texts, keys] of [
+  ['Ctrl+Z', [mine, mine.replace('crash S3\n', '')], ['Control+z']],
+  ['Ctrl+Shift+Z', [mine.replace('crash S3\n', ''), mine], ['Control+z', 'Control+Shift+z']],
+]) {
+  scene(`a line that ${name} brings back is stored`, async (page) => {
+    for (const typed of texts) await editor(page).fill(typed);
+    await press(page, ...keys);
+    await replacements['a preset'](page);
+    await openEarlier(page, mine);
+  });
+}
+
+scene('one Ctrl+Z undoes Play, however long it has run', async (page) => {
+  await press(page, 'End');
+  await editor(page).fill(mine);
+  await changes.Play(page);
+  await showsOtherThan(page, mine);
+  await showsOtherThan(page, await text(page));
+  await press(page, 'Control+z');
+  assert.equal(await text(page), mine);
+});
+
+scene('undoing and redoing does not push out older drafts', async (page) => {
+  await editor(page).fill(mine);
+  await replacements['a preset'](page);
+  const countAfterRoundTrip = async () => {
+    await press(page, 'Control+z', 'Control+Shift+z');
+    return page.evaluate(() => localStorage.length);
+  };
+  assert.equal(await countAfterRoundTrip(), await countAfterRoundTrip());
+});
+
+/** @type {(page: any, move: () => Promise<unknown>) => Promise<string[]>} */
+async function runAfter(page, move) {
+  const before = await text(page);
+  await move();
+  await showsOtherThan(page, before);
+  return [await text(page), ...await page.locator('.branches [aria-pressed]').allTextContents()];
+}
+
+for (const [name, start] of [['the default scenario', undefined], ['a link', elected]]) {
+  scene(`Back and Forward return to the runs that started from ${name} and from a pasted link`,
+    async (page) => {
+      await editor(page).fill(mine);
+      const first = await runAfter(page, () => page.click('.dice'));
+      await runAfter(page, () => follow(page, hashOf('servers 4\n')));
+      const second = await runAfter(page, () => page.click('.dice'));
+      assert.deepEqual(await runAfter(page, () => page.goBack()), first);
+      await page.reload();
+      await ready(page);
+      assert.deepEqual(await runAfter(page, () => page.goForward()), second);
+      assert.deepEqual(await runAfter(page, () => page.goBack()), first);
+    }, { text: start });
+}
+
+scene('a link that is pasted again opens afresh, and Back still has its earlier run',
+  async (page) => {
+    await editor(page).fill(mine);
+    await follow(page, hashOf(elected)); // the current address, which changes nothing
+    await page.reload();
+    await ready(page);
+    assert.equal(await text(page), mine);
+    await runAfter(page, () => follow(page, hashOf('servers 4\n')));
+    assert.equal((await runAfter(page, () => follow(page, hashOf(elected))))[0], elected);
+    assert.equal((await runAfter(page, () => page.evaluate(() => history.go(-2))))[0], mine);
+  });
+
+scene('Back returns to the unchanged default scenario, even without storage', async (page) => {
+  const first = await text(page);
+  await runAfter(page, () => follow(page, hashOf('servers 4\n')));
+  assert.equal((await runAfter(page, () => page.goBack()))[0], first);
+}, { text: undefined, without: 'sessionStorage' });
+
 scene('a reload keeps the run, its branches, its moment and a typo', async (page) => {
   await page.selectOption('.setting-begin select', { label: 'Figure 8' });
   await page.selectOption('.setting-without select', 'commit-current-term');

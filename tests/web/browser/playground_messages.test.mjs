@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { elected, inPlayground, press, settled } from './pages.mjs';
+import { elected, hashOf, inPlayground, press, settled } from './pages.mjs';
 
 const scene = (name, options, visitor) =>
   inPlayground(name, { text: elected, reducedMotion: 'reduce', ...options }, visitor);
@@ -112,6 +112,35 @@ for (const node of ['plain-membership', 'raft']) {
       assert.match(await text(page), /\nadd S4\n$/);
     });
 }
+
+scene("a link's question stays through a reload and Back, until another scenario opens",
+  { text: undefined }, async (page) => {
+    const follow = (hash) => page.evaluate((to) => location.assign(to), hash);
+    const reload = async () => {
+      await page.reload();
+      await page.waitForSelector('.raft-playground[data-state=ready]');
+    };
+    const question = page.locator('.asked p');
+    const asked = ['This link asks: Who wins?'];
+    await follow(`${hashOf(elected)}&at=end&ask=Who+wins%3F`);
+    await question.waitFor();
+    await press(page, '1', 'c');
+    await reload();
+    assert.deepEqual(await question.allTextContents(), asked);
+    assert.match(await text(page), /crash S1\n$/);
+
+    await click(page.locator('.asked'), 'More');
+    await follow(hashOf('servers 4\n'));
+    await question.waitFor({ state: 'detached' });
+    await page.goBack();
+    await question.waitFor();
+    assert.deepEqual(await question.allTextContents(), asked);
+    assert.equal(await page.locator('.is-asked, .asked button').count(), 0);
+
+    await choose(page, 'begin', { label: 'Partition' });
+    await reload();
+    assert.equal(await question.count(), 0);
+  });
 
 scene('no error names a file', {}, async (page) => {
   const file = /\.(md|cpp|h|raft)\b|\.\/learn/;

@@ -96,6 +96,16 @@ inBook("a scenario that was changed in the exercise's player is kept when that c
     assert.equal((await backups(page)).length, 3); // and none of a player that was only opened
   });
 
+inBook('opening a scenario with an error in the player makes no other version', pageOf(split), {},
+  async (page) => {
+    for (const text of ['servers 3\nbogus', '\n servers 3\nbogus\n\n']) {
+      await field(page).fill(text);
+      await page.locator('.desk-play').click();
+      await page.locator('.exercise-desk[data-verdict="Not yet"]').waitFor();
+      assert.deepEqual(await backups(page), []);
+    }
+  });
+
 inBook('a deleted version comes back', pageOf(split), {}, async (page) => {
   await field(page).fill(typed);
   await confirmed(page, 'Start over');
@@ -243,6 +253,31 @@ inBook("an own Raft's other versions survive Delete, Clear progress and a move t
     });
   });
 
+inBook("Clear progress erases the playground's scenarios and the versions' results, until undone",
+  editor, { reducedMotion: 'reduce' }, async (page) => {
+    await passLevel1(page);
+    await confirmed(page, 'Reset');
+    await go(page, '_static/playground/playground.html');
+    await click(page, 'More tools');
+    await page.fill('.editor textarea', typed);
+    await go(page, list);
+    const storage = () => page.evaluate(() => [{ ...localStorage }, { ...sessionStorage }]);
+    const [before, progress] = [await storage(), await downloaded(page)];
+    assert.ok(before.every((area) => JSON.stringify(area).includes(typed)));
+    assert.ok(await page.getByRole('button', { name: 'Clear progress' }).isEnabled());
+
+    await confirmed(page, 'Clear progress');
+    assert.ok(!JSON.stringify(await storage()).includes(typed));
+    const { ownRaftVersions } = await downloaded(page);
+    assert.deepEqual(ownRaftVersions.map((one) => [one.source, one.results]), [[raft, {}]]);
+
+    await click(page, 'Undo clearing');
+    assert.deepEqual(await downloaded(page), progress);
+    const scenarios = (/** @type {object[]} */ areas) =>
+      areas.map((area) => Object.values(area).filter((value) => value.includes(typed)));
+    assert.deepEqual(scenarios(await storage()), scenarios(before));
+  });
+
 inBook('with storage full, an import leaves the own Raft alone, and Reset downloads it', editor, {},
   async (page) => {
     await setCode(page, raft);
@@ -277,12 +312,12 @@ for (const name of ['Figure 7', 'Practice']) {
 
 inBook('a drawing comes back after the history has dropped it', 'docs/logs.html', {},
   async (page) => {
-    assert.ok(await page.getByRole('button', { name: 'Your drawing' }).isHidden());
     await click(page, 'Figure 7');
     await page.fill('.log-checker textarea', drawing);
     await page.goBack();
     await click(page, 'Impossible');
     await page.reload();
-    await click(page, 'Your drawing');
+    await page.getByLabel('Earlier versions').focus();
+    await page.getByLabel('Earlier versions').selectOption({ index: 1 });
     assert.equal(await page.inputValue('.log-checker textarea'), drawing);
   });
