@@ -301,6 +301,43 @@ TEST(only_an_election_for_a_transfer_overrides_a_working_leader) {
          sent_to<RequestVote>(2, deliver(server, 2, 3, TimeoutNow{})).transfer, true);
 }
 
+// S1 gets the configuration { 2 3 } from the leader S2, and learns that it is committed.
+inline void commit_removal(Server& server) {
+  AppendEntries request = append_after(1, 1, {1}, 2);
+  request.entries[0] = {.term = 1, .configuration = Configuration{.voters = {2, 3}}};
+  reply_to(server, 1, request);
+}
+
+// Chapter 5's rule holds for this chapter's ways to start an election too.
+inline void expect_no_election(Server& server, ServerId sender, const Body& body) {
+  const Term term = server.current_term;
+  const Messages sent = deliver(server, sender, term, body);
+  section_to_reread = Section{5, "Removing the leader"};
+  expect("whether S1 asks for votes after " + type_of(body), asks_for_votes(sent), false);
+  expect("its term", server.current_term, term);
+  expect("its role", role_of(server), "follower");
+  section_to_reread = {};
+}
+
+TEST(a_server_that_is_not_a_voter_starts_no_election_on_timeout_now) {
+  situation = "the entry that removes S1 is committed";
+  Server removed = server_with({1});
+  commit_removal(removed);
+  expect_no_election(removed, 2, TimeoutNow{});
+  situation = "S1 follows the leader S2, but was not added yet";
+  Server joining = new_server({});
+  reply_to(joining, 1, append_after(0, 0));
+  expect_no_election(joining, 2, TimeoutNow{});
+}
+
+TEST(a_removed_server_starts_no_election_with_late_pre_votes) {
+  situation = "S1 starts a poll, and then learns that the entry that removes it is committed";
+  Server server = server_with({1});
+  const RequestPreVoteReply reply{.poll = next_poll(server), .vote_granted = true};
+  commit_removal(server);
+  for (const ServerId voter : {2U, 3U}) expect_no_election(server, voter, reply);
+}
+
 TEST(a_follower_with_a_working_leader_votes_for_the_target_of_a_transfer) {
   Server server = new_server({1, 2, 3, 4, 5});
   reply_to(server, 1, append_after(0, 0));

@@ -3,7 +3,9 @@
 # suite.h describes that test in $work/failure.
 
 # print_crash_lines PROGRAM STACK SIGNAL: the reader's innermost lines, and then the section that
-# shows one of their functions. It runs in a subshell, because --mine's scripts set variables.
+# shows the function that crashed. An operator or a lambda counts as part of its caller, but a more
+# distant caller's section is about something else. It runs in a subshell, because --mine's scripts
+# set variables.
 print_crash_lines() (
   # shellcheck source=code/tools/learn/output.sh
   source "$root/code/tools/learn/output.sh"
@@ -15,13 +17,13 @@ print_crash_lines() (
   lines=$(show_mine_frames "$frames")
   [[ -n $lines ]] || exit
   echo "$lines"
-  functions=$(FOLDER="$folder/" awk 'index($0, ENVIRON["FOLDER"]) == 1 { print name }
-    { name = $0; sub(/[[(].*/, "", name); sub(/.*[^A-Za-z_0-9]/, "", name) }' <<<"$frames")
-  for function in $functions; do
-    section=$(section_that_shows "$function") || continue
+  crashed=$(FOLDER="$folder/" awk '
+    index($0, ENVIRON["FOLDER"]) == 1 && name != "" && name != "operator" { print name; exit }
+    { name = $0; sub(/[[(].*/, "", name); sub(/operator[^A-Za-z_0-9].*/, "operator", name)
+      sub(/.*[^A-Za-z_0-9]/, "", name) }' <<<"$frames")
+  if [[ -n $crashed ]] && section=$(section_that_shows "$crashed"); then
     echo "  Reread:   $section"
-    break
-  done
+  fi
 )
 
 # Debug information would slow every compile, so a crashed test is built and run again.
@@ -56,7 +58,7 @@ suggest_next_command() {
   [[ $learn != "$name" ]] || printf -v learn %q "$root/learn"
   read -r test target _ <"$work/failure"
   if can_be_compared "$test" "$target"; then
-    ! grep -q '^  Expected: it returns' "$work/report" || purpose='look for an earlier cause'
+    ! grep -q '^  Expected: it returns' "$work/report" || purpose='look for the cause'
     printf '\n%s\n' "To $purpose, compare this test's steps with the book's program:"
     printf '  %s compare %s %s --mine=%q\n' "$learn" "$chapter" "$test" "$typed_folder"
   else

@@ -123,6 +123,25 @@ TEST(a_leader_does_not_resend_acknowledged_entries) {
   expect("its prev_log_index", heartbeat.prev_log_index, server.last_index());
 }
 
+TEST(a_late_acknowledgment_does_not_lower_the_match_index) {
+  Server leader = new_leader({1, 2, 3, 4, 5});
+  for (int i = 0; i < 3; ++i) leader.propose("x=1");
+  const Index last = leader.last_index();
+  acknowledge(leader, 2, last);
+  Server without_late_reply = leader;
+  acknowledge(without_late_reply, 3, last);
+  for (Index late = 0; late < last; ++late) {
+    situation = "S2 has acknowledged all " + Value(last).text +
+                " entries, and then its older reply with match_index " + Value(late).text +
+                " arrives";
+    Server server = leader;
+    acknowledge(server, 2, late);
+    acknowledge(server, 3, last);
+    expect("the commit index once S3 has them all too, which makes 3 of 5", server.commit_index,
+           without_late_reply.commit_index);
+  }
+}
+
 TEST(only_a_leader_acts_on_replies) {
   Server server = new_leader();
   for (int i = 0; i < 3; ++i) server.propose("x=1");

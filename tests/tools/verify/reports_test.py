@@ -194,6 +194,12 @@ class Reports(unittest.TestCase):
         self.expect_report(2, "a crash: an index", self.line_of("raft.h", "outbox[7]"),
                            'Reread: +"Counting votes" .*, which shows handle_request_vote_reply')
 
+    def test_a_crash_in_the_readers_own_function_does_not_name_its_callers_section(self) -> None:
+        self.write(2, "raft.h", "    votes.insert(voter);\n",
+                   "    count();\n  }\n  void count() {\n    votes.insert(outbox[7].to);\n")
+        output = self.expect_report(2, self.line_of("raft.h", "outbox[7]"))
+        self.assertNotIn("Reread", output)
+
     def test_a_crash_of_the_program_names_its_line(self):
         self.write(2, "main.cpp", "  Cluster cluster;\n",
                    "  Cluster cluster;\n  cluster.crash(std::optional<unsigned>().value());\n")
