@@ -18,6 +18,11 @@ def edited(number, old, new):
     return {path_of(number): text.replace(old, new)}
 
 
+def cut_short(number, at, ending=""):
+    text = EXERCISES[number].solved_text()
+    return {path_of(number): text[:text.index(at)] + ending}
+
+
 class Marking(unittest.TestCase):
     def setUp(self):
         self.room = Classroom(self.addCleanup)
@@ -114,10 +119,13 @@ class Text(Marking):
                           "number": {"unreadable"}, "wrong": {"wrong"}})
 
     def test_a_hunt_suggests_an_expect_only_if_it_accepts_one(self):
-        self.room.add("ada", starters("4.12", "4.13"))
+        self.room.add("ada", cut_short("4.12", "deliver all\nexpect not", "deliver RequestVote")
+                      | cut_short("4.13", "expect committed x=1"))
         self.rows("--exercises", "4.12,4.13")
-        self.assertEqual(["add an 'expect'" in " ".join(result["message"].split())
-                          for result in self.room.students()["ada"]["results"]], [True, False])
+        messages = [" ".join(result["message"].split())
+                    for result in self.room.students()["ada"]["results"]]
+        self.assertEqual(["continue the run" in message for message in messages], [True, True])
+        self.assertEqual(["add an 'expect'" in message for message in messages], [True, False])
 
     def test_later_weights_override_earlier_ones(self):
         weights = self.parse("--weights", "minutes, 4=2", "--weights", "debug=0,4a = 2.5").weights

@@ -221,7 +221,7 @@ inBook('the list has a heading for each chapter, above the exercises of that cha
     const places = await page.locator('.exercise-card').evaluateAll((cards) =>
       cards.map((card) => [card.innerText,
         card.closest('section:has(> h2)').querySelector('h2').innerText]));
-    assert.equal(new Set(places.map(([, heading]) => heading)).size, 15 + 1); // "More exercises"
+    assert.equal(new Set(places.map(([, heading]) => heading)).size, 17 + 1); // "More exercises"
     for (const [card, heading] of places) {
       const chapter = /Exercise (\d+)[a-z]/.exec(card)?.[1];
       assert.match(heading, new RegExp(chapter ? `^Chapter ${chapter}: \\w` : '^More exercises'));
