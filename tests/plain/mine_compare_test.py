@@ -47,6 +47,37 @@ class Compare(ReaderTest):
         place = self.edit("= reply.match_index + 1;", "= reply.match_index + 5;")
         self.assertRegex(self.first_difference(4), f"a crash.*next_index.* {place} ")
 
+    def test_a_crash_in_a_helper_leads_to_the_condition_that_avoids_it(self) -> None:
+        place = self.plant_in_own_words("if (previous < log.start) {",
+                                        "if (previous + 1 < log.start) {")
+        self.assertRegex(self.first_difference(10),
+                         "does not return the book's: sends .*InstallSnapshot.* In your "
+                         "send_append_entries, this condition was false. If it is made true, the "
+                         f"step finishes, [^:]*: {place} ")
+
+    def test_a_crash_that_comes_once_for_each_follower(self) -> None:
+        self.copy(3)
+        place = self.edit("    const Index prev = next_index[follower] - 1;\n",
+                          "    if (role == Role::leader) std::abort();\n"
+                          "    const Index prev = next_index[follower] - 1;\n")
+        self.assertRegex(self.first_difference(3),
+                         rf"made false in \d of its runs, the step finishes, [^:]*: {place} ")
+
+    def test_an_endless_loop_leads_to_the_condition_that_avoids_it(self) -> None:
+        self.copy(2)
+        place = self.edit("    bool grant = true;\n",
+                          "    if (!voted_for) {\n      for (volatile bool on = true; on;) {}\n"
+                          "    }\n    bool grant = true;\n")
+        self.assertRegex(self.first_difference(2),
+                         f"endless loop.* made false, the step finishes, [^:]*: {place} ")
+
+    def test_a_condition_that_only_skips_the_crashing_work_is_not_blamed(self) -> None:
+        self.copy(2)
+        place = self.edit("votes.insert(voter);", "votes.insert(outbox.at(7).to);")
+        report = self.first_difference(2)
+        self.assertRegex(report, f"changes .*votes.* cannot tell which line [^:]*: {place} ")
+        self.assertNotIn("this condition", report)
+
     def test_a_save_is_compared(self):
         self.copy(7)
         place = self.edit("if (term_and_vote(raft) != saved_term_and_vote)",
@@ -140,6 +171,17 @@ class Compare(ReaderTest):
     def test_a_missing_return_is_blamed_on_the_function_that_went_on(self) -> None:
         self.plant_in_own_words("            reject_stale(incoming);\n            return;\n", "")
         self.assertIn("The book's receive returned early", self.first_difference(10))
+
+    def test_a_condition_that_also_skips_shared_work_is_not_blamed(self) -> None:
+        self.plant_in_own_words(
+            "ticks_since_contact[peer] = 0;\n        lost_entries.erase(peer);\n"
+            "        const auto madeProgress = answer.match_index > match_index[peer];",
+            "if (not peers().contains(peer)) return;\n"
+            "ticks_since_contact[peer] = 0;\nlost_entries.erase(peer);\n"
+            "match_index[peer] = answer.match_index;\nconst auto madeProgress = true;")
+        report = self.first_difference(10)
+        self.assertIn("Your handle_success went on to this line, which wrote match_index", report)
+        self.assertNotIn("this condition", report)
 
     def test_a_correct_line_that_uses_an_unprepared_variable_comes_second(self) -> None:
         self.plant_in_own_words("        next_index.insert_or_assign(peer, log.size());\n", "")

@@ -1,14 +1,9 @@
 #include "tools/cli/mine/decisive_condition.h"
 
-#include <sys/time.h>
-#include <sys/wait.h>
-#include <unistd.h>
-
 #include <algorithm>
-#include <cerrno>
-#include <csignal>
 #include <cstdlib>
-#include <exception>
+
+#include "tools/cli/mine/trial_process.h"
 
 namespace raft::mine {
 namespace {
@@ -20,19 +15,6 @@ constexpr std::size_t max_trials = 100;
 constexpr int first_success_status = 100;
 constexpr int max_counted_differences = 20;
 
-// The program's own handlers would report a trial's crash as the reader's.
-void prepare_trial_process() {
-  for (const int signal : {SIGABRT, SIGALRM, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGTRAP, SIGVTALRM}) {
-    static_cast<void>(std::signal(signal, SIG_DFL));
-  }
-  std::set_terminate([] { ::_exit(EXIT_FAILURE); });
-  ::close(STDOUT_FILENO);
-  ::close(STDERR_FILENO);
-  const itimerval cpu_limit{.it_interval = {}, .it_value = {.tv_sec = 1, .tv_usec = 0}};
-  ::setitimer(ITIMER_VIRTUAL, &cpu_limit, nullptr);
-  ::alarm(20);
-}
-
 // Servers in different terms or roles are not compared any further.
 bool hides_others(const Difference& difference) {
   return difference.name == "current_term" || difference.name == "role";
@@ -41,7 +23,7 @@ bool hides_others(const Difference& difference) {
 int trial_status(const DifferingStep& step, const Difference& wanted, std::size_t statement) {
   const ServerState before = step.yours.state();
   const Outcome books = log_statements(step.books, step.input).outcome;
-  const Outcome yours = run_with_negation(step.yours, step.input, statement);
+  const Outcome yours = run_with_negations(step.yours, step.input, {statement});
   int remaining = 0;
   for (const Difference& found : compare_step({step.input, step.timing, before, yours, books})) {
     if (found.name == wanted.name) return EXIT_FAILURE;
@@ -62,18 +44,9 @@ int trial_status(const DifferingStep& step, const Difference& wanted, std::size_
 
 std::optional<DecisiveCondition> try_negation(const DifferingStep& step, const Difference& wanted,
                                               std::size_t statement) {
-  const pid_t child = ::fork();
-  if (child < 0) return std::nullopt;
-  if (child == 0) {
-    prepare_trial_process();
-    // NOLINTNEXTLINE(bugprone-exception-escape): the child must end, not unwind into the caller
-    [&]() noexcept { ::_exit(trial_status(step, wanted, statement)); }();
-  }
-  int status = 0;
-  while (::waitpid(child, &status, 0) < 0) {
-    if (errno != EINTR) return std::nullopt;
-  }
-  const int remaining = WIFEXITED(status) ? WEXITSTATUS(status) - first_success_status : -1;
+  const std::optional<int> status =
+      run_trial([&] { return trial_status(step, wanted, statement); });
+  const int remaining = status ? *status - first_success_status : -1;
   if (remaining < 0 || remaining > max_counted_differences) return std::nullopt;
   return DecisiveCondition{statement, static_cast<std::size_t>(remaining)};
 }

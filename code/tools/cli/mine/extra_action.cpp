@@ -91,14 +91,33 @@ class ExtraAction {
         evidence_, [&](std::size_t i) { return i < *log_.writer && is_candidate(i); }, removal);
   }
 
+  // Whether the condition comes before a write that the book's function makes before its early
+  // return. If that write changes nothing in this step, a trial that skips it looks like a repair.
+  bool precedes_shared_write(std::size_t condition, const MatchedGuard& guard) const {
+    if (!guard.books.returns) return false;
+    const BookLine& exit = guard.books.condition;
+    const auto is_before_exit = [&](const BookLine& line) {
+      return line.function == exit.function && line.line < exit.line;
+    };
+    return std::ranges::any_of(log_.effects, [&](const Effect& effect) {
+      if (effect.is_change || !log_.ancestor_in(guard.call, effect.statement)) return false;
+      if (effect.statement < condition || effect.statement > first_.statement) return false;
+      return std::ranges::any_of(
+          books_actions(evidence_.books, effect.name),
+          [&](const CallChain& chain) { return std::ranges::any_of(chain, is_before_exit); });
+    });
+  }
+
   bool explain_failed_guard(const std::vector<MatchedGuard>& guards) {
     const auto early = std::ranges::find_if(guards, [](auto& one) { return one.books.returns; });
     // An outer condition could prevent the action too, by skipping the whole step.
     const auto innermost = std::ranges::max_element(guards, {}, &MatchedGuard::call);
     for (const auto guard : {innermost, early}) {
       if (guard == guards.end() || (guard->call == 0 && !guard->books.returns)) continue;
-      const auto is_in_call = [&](std::size_t i) { return log_.owner_of(i) == guard->call; };
-      if (!try_conditions(is_in_call, Removal::all_differences)) continue;
+      const auto may_be_guard = [&](std::size_t i) {
+        return log_.owner_of(i) == guard->call && !precedes_shared_write(i, *guard);
+      };
+      if (!try_conditions(may_be_guard, Removal::all_differences)) continue;
       if (guard->books.returns) result_.quote_early_exit(guard->books.condition);
       return true;
     }

@@ -37,13 +37,14 @@ cli_piece(mine-comparison mine/agreeing_steps.cpp mine/book_code.cpp mine/change
   mine/message_comparison.cpp mine/missing_action.cpp
   mine/program_source.cpp mine/responsible_lines.cpp mine/server_copy.cpp mine/server_state.cpp
   mine/source_statements.cpp mine/statement_log.cpp mine/step_comparison.cpp
-  mine/variable_comparison.cpp)
+  mine/trial_process.cpp mine/variable_comparison.cpp)
 cli_piece(mine-startup mine/book_state.cpp mine/compared_run.cpp mine/crash_report.cpp
   mine/first_difference.cpp mine/startup.cpp mine/watchdog.cpp
   ${PROJECT_SOURCE_DIR}/exercises/tutor/crash_handler.cpp)
 cli_piece(mine-library mine/library_version.cpp)
-cli_piece(compare-main mine/compare/book_program.cpp mine/compare/main.cpp
-  mine/compare/test_report.cpp mine/compare/tested.cpp mine/compare/watched_call.cpp ${NO_LIBRARY})
+cli_piece(compare-main mine/compare/book_program.cpp mine/compare/guarded_run.cpp
+  mine/compare/main.cpp mine/compare/test_report.cpp mine/compare/tested.cpp
+  mine/compare/unfinished_step.cpp mine/compare/watched_call.cpp ${NO_LIBRARY})
 foreach(piece raft-mine-comparison raft-mine-startup raft-mine-library raft-compare-main)
   include_switchable_plain_raft(${piece})
 endforeach()

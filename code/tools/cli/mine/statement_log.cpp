@@ -13,15 +13,21 @@ namespace {
 // Looking for a statement's effects copies the server's state.
 constexpr std::size_t max_watched_statements = 20'000;
 
+// A repeat that needs only the outcome or the statements, and not their effects.
+struct Trial {
+  std::vector<std::size_t> negated;
+  std::function<void(const StatementLog&)> after_mark;
+};
+
 class StatementLogger {
  public:
   StatementLogger(ServerCopy& server, std::function<bool(const ServerState&)> watched,
-                  std::optional<std::size_t> negated)
+                  std::optional<Trial> trial)
       : server_(server),
         state_(server.state()),
         watched_(std::move(watched)),
         holds_(watched_ && watched_(state_)),
-        negated_(negated) {}
+        trial_(std::move(trial)) {}
 
   StatementLog run(const ServerInput& input) && {
     Trace scratch;
@@ -48,6 +54,8 @@ class StatementLogger {
     marks::hook = nullptr;
     plain_host::watchdog_ticks = 0;
     current->add(function, mark);
+    const std::optional<Trial>& trial = current->trial_;
+    if (trial && trial->after_mark) trial->after_mark(current->log_);
     marks::hook = on_mark;
   }
 
@@ -55,12 +63,13 @@ class StatementLogger {
     const std::optional<std::size_t> statement = current->running();
     if (marks::hook == nullptr || !statement) return value;
     current->log_.statements[*statement].can_be_negated = true;
-    return statement == current->negated_ ? !value : value;
+    const std::optional<Trial>& trial = current->trial_;
+    return trial && std::ranges::contains(trial->negated, *statement) ? !value : value;
   }
 
   void add(const marks::Function& function, marks::Mark mark) {
     log_.path.add(function, mark);
-    if (!negated_ && (function.reports_exits || watched_)) look_for_effects();
+    if (!trial_ && (function.reports_exits || watched_)) look_for_effects();
     if (!function.reports_exits) return;
     if (mark == marks::function_entry || mark == marks::lambda_entry) {
       log_.calls.push_back({&function, running(), {}, mark == marks::lambda_entry});
@@ -142,7 +151,7 @@ class StatementLogger {
   ServerState state_;  // at the latest mark
   std::function<bool(const ServerState&)> watched_;
   bool holds_;
-  std::optional<std::size_t> negated_;
+  std::optional<Trial> trial_;
   std::vector<std::size_t> stack_;                            // of calls
   std::vector<std::pair<std::size_t, std::size_t>> senders_;  // a message and its statement
 };
@@ -220,8 +229,10 @@ StatementLog log_statements(ServerCopy server, const ServerInput& input,
   return StatementLogger(server, watched, std::nullopt).run(input);
 }
 
-Outcome run_with_negation(ServerCopy server, const ServerInput& input, std::size_t statement) {
-  return StatementLogger(server, {}, statement).run(input).outcome;
+Outcome run_with_negations(ServerCopy server, const ServerInput& input,
+                           const std::vector<std::size_t>& negated,
+                           const std::function<void(const StatementLog&)>& after_mark) {
+  return StatementLogger(server, {}, Trial{negated, after_mark}).run(input).outcome;
 }
 
 }  // namespace raft::mine

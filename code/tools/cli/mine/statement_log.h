@@ -70,8 +70,11 @@ struct StatementLog {
 StatementLog log_statements(ServerCopy server, const ServerInput& input,
                             const std::function<bool(const ServerState&)>& watched = {});
 
-/// Repeats the call with the opposite result of one `if`. The code may well crash.
-/// @param statement  its position in the log of the same call
-Outcome run_with_negation(ServerCopy server, const ServerInput& input, std::size_t statement);
+/// Repeats the call with the opposite result of some `if` statements. The code may well crash.
+/// @param negated     their positions in the log of this repeat
+/// @param after_mark  gets the statements and calls so far, and may be empty
+Outcome run_with_negations(ServerCopy server, const ServerInput& input,
+                           const std::vector<std::size_t>& negated,
+                           const std::function<void(const StatementLog&)>& after_mark = {});
 
 }  // namespace raft::mine

@@ -44,11 +44,13 @@ std::string compare_failure(const ReadersTest& test, const TestFailure& failure,
   };
   static_cast<void>(std::signal(SIGXCPU, SIG_IGN));  // these calls are known to return
   run.failure = shared.progress;
-  for (int attempt = 0; attempt < max_attempts && run.failure->finished_calls > 0; ++attempt) {
+  for (int attempt = 0; attempt < max_attempts; ++attempt) {
+    if (run.failure->finished_calls == 0 && !run.failure->is_in_call) break;
     shared.progress = {};
     test.run();
     if (shared.report.front() != '\0') return shared.report.data();
     run.failure->finished_calls = shared.progress.finished_calls;
+    run.failure->is_in_call = false;
   }
   return fitted(screen,
                 "This test finishes no call of Server, Replica or Storage, so there is no step to "
@@ -81,6 +83,8 @@ int compare_test() {
     fmt::print("This test passes now. Run ./learn verify for the others.\n");
     return exit_good;
   }
+  // A test's own disk can report a failure in the middle of a call.
+  if (!failure->did_not_return) shared.progress.is_in_call = false;
   fmt::print("{}\n", failure->report);
   fmt::print("{}", compare_failure(test, *failure, shared, {yours, books}));
   return exit_failed;

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "tools/cli/mine/compare/unfinished_step.h"
 #include "tools/cli/mine/difference_groups.h"
 
 namespace raft::mine {
@@ -15,6 +16,7 @@ namespace raft::mine {
 struct TestProgress {
   std::size_t finished_calls = 0;
   std::size_t calls_before_case = 0;  ///< before the latest case
+  bool is_in_call = false;            ///< the call after the finished ones has begun
 };
 
 /// What WatchedCall does in this process, and what it has found.
@@ -28,6 +30,8 @@ struct TestRun {
 
   RunDifferences in_failing_case = {};
   RunDifferences in_earlier_cases = {};
+  /// The call in which the test crashed or did not stop, if the book's program can run it.
+  std::optional<UnfinishedStep> unfinished = {};
 
   std::size_t calls = 0;
   std::size_t open_calls = 0;
@@ -42,6 +46,7 @@ struct TestRun {
 struct TestFailure {
   std::string report;
   bool names_a_choice = false;  ///< another design may be correct
+  bool did_not_return = false;  ///< it crashed or did not stop
 };
 
 /// The test that was compiled with the reader's code (readers_test.h.in).

@@ -94,6 +94,9 @@ WatchedCall::WatchedCall(TestedFunction function, ServerWatch& watch, StorageWat
   if (run.runs_copy || run.progress == nullptr) return;
   number_ = ++run.calls;
   ++run.open_calls;
+  run.progress->is_in_call = true;
+  will_not_return_ =
+      run.failure && run.failure->is_in_call && number_ > run.failure->finished_calls;
   harmful_before_ = run.harmful_steps;
   if (run.skips_calls) return;
   is_compared_ = is_worth_comparing(number_);
@@ -109,6 +112,7 @@ WatchedCall::WatchedCall(TestedFunction function, ServerWatch& watch, StorageWat
 }
 
 bool WatchedCall::needs_copy() const {
+  if (will_not_return_) return true;
   return is_compared_ && (function_ != TestedFunction::tick || !watch_.idle_);
 }
 
@@ -118,6 +122,27 @@ void WatchedCall::prepare(std::unique_ptr<TestedProgram> copy, TestCall argument
   before_.emplace(std::move(copy));
   arguments.function = function_;
   input_ = std::move(arguments);
+  if (will_not_return_) end_before_call();
+}
+
+void WatchedCall::end_before_call() {
+  TestRun& run = TestRun::current;
+  run.runs_copy = true;
+  const ServerState state = before_->state();
+  if (book_can_take(state) && (storage_ == nullptr || !storage_->has_missed_save)) {
+    run.unfinished = UnfinishedStep{*input_, watch_.settings_.timing, *before_, books_in(state)};
+  }
+  run.on_failure();
+}
+
+ServerCopy WatchedCall::books_in(const ServerState& state) const {
+  const auto seed = static_cast<unsigned>(stirred(number_));
+  ServerCopy books =
+      storage_ != nullptr && storage_->books
+          ? *storage_->books
+          : books_program(TestRun::current.chapter, watch_.first_voters_, seed, watch_.settings_);
+  books.set_state(state);
+  return books;
 }
 
 WatchedCall::~WatchedCall() {
@@ -131,8 +156,11 @@ WatchedCall::~WatchedCall() {
     compare(*before_, *input_);
   }
   if (--run.open_calls == 0) {
-    if (run.failure && run.calls >= run.failure->finished_calls) run.on_failure();
+    const bool is_last =
+        run.failure && !run.failure->is_in_call && run.calls >= run.failure->finished_calls;
+    if (is_last) run.on_failure();
     run.progress->finished_calls = run.calls;
+    run.progress->is_in_call = false;
   }
   run.runs_copy = false;
 }
@@ -159,12 +187,7 @@ void WatchedCall::compare(const ServerCopy& before, const ServerInput& input) {
     return;
   }
 
-  const auto seed = static_cast<unsigned>(stirred(number_));
-  ServerCopy books_before =
-      storage_ != nullptr && storage_->books
-          ? *storage_->books
-          : books_program(run.chapter, watch_.first_voters_, seed, watch_.settings_);
-  books_before.set_state(state);
+  ServerCopy books_before = books_in(state);
   ServerCopy yours_after = before;
   ServerCopy books_after = books_before;
   const Outcome yours = outcome_of_call(yours_after, input);

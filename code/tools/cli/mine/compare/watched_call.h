@@ -44,7 +44,8 @@ struct StorageWatch {
   bool has_missed_save = false;
 };
 
-/// Lives for one call. The comparison takes place on copies, once the real call has returned.
+/// Lives for one call. The comparison takes place on copies, once the real call has returned. If
+/// the call did not return in the first run, prepare() ends the second.
 class WatchedCall {
  public:
   WatchedCall(TestedFunction function, ServerWatch& watch, StorageWatch* storage = nullptr);
@@ -59,6 +60,8 @@ class WatchedCall {
   bool is_idle = false;  ///< set this after a tick that only advanced the timers
 
  private:
+  ServerCopy books_in(const ServerState& state) const;
+  void end_before_call();
   void compare_tick();
   void compare(const ServerCopy& before, const ServerInput& input);
 
@@ -68,6 +71,7 @@ class WatchedCall {
   std::size_t number_ = 0;  // 0 for a call into a copy
   std::size_t harmful_before_ = 0;
   bool is_compared_ = false;
+  bool will_not_return_ = false;
   bool skips_inner_calls_ = false;
   std::optional<ServerCopy> before_;
   std::optional<ServerInput> input_;
