@@ -58,7 +58,7 @@ std::string with_unfinished_step(const TestRun& run, const std::string& earlier,
   const UnfinishedStep& step = *run.unfinished;
   auto [difference, names_condition] = describe_unfinished_step(step);
   difference.moment = moment_text(step.yours, step.input, run.chapter);
-  const std::string last = difference_text(difference, screen);
+  std::string last = difference_text(difference, screen);
   if (earlier.empty()) return last;
   if (names_condition && !earlier_is_harmful) {
     return last + "\nAn earlier step differs too:\n" + earlier;
@@ -82,7 +82,7 @@ std::string test_report(const TestRun& run, const TestFailure& failure, const So
                            .note = test_note(group.concern, failure)};
   };
   const auto difference = describe_groups(groups, run.in_failing_case, sources, locate);
-  const std::string finished = difference ? difference_text(*difference, screen) : "";
+  std::string finished = difference ? difference_text(*difference, screen) : "";
   if (run.unfinished) {
     const bool has_harm = !groups.empty() && groups.front().concern <= Concern::progress;
     return with_unfinished_step(run, finished, has_harm, screen);

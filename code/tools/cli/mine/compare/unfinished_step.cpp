@@ -1,3 +1,5 @@
+#include "tools/cli/mine/compare/unfinished_step.h"
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -14,7 +16,6 @@
 #include "analysis/text/readable.h"
 #include "analysis/trace/message_kind.h"
 #include "tools/cli/mine/compare/guarded_run.h"
-#include "tools/cli/mine/compare/unfinished_step.h"
 #include "tools/cli/mine/line_list.h"
 
 namespace raft::mine {

@@ -130,7 +130,7 @@ void WatchedCall::end_before_call() {
   run.runs_copy = true;
   const ServerState state = before_->state();
   if (book_can_take(state) && (storage_ == nullptr || !storage_->has_missed_save)) {
-    run.unfinished = UnfinishedStep{*input_, watch_.settings_.timing, *before_, books_in(state)};
+    run.unfinished.emplace(*input_, watch_.settings_.timing, *before_, books_in(state));
   }
   run.on_failure();
 }
