@@ -182,6 +182,7 @@ inBook('past the end of a run, an arrow key does not leave the page', tour, calm
   await page.evaluate(() => {
     scrollTo(0, document.body.scrollHeight);
     window.navigation.addEventListener('navigate', (event) => {
+      if (event.destination.sameDocument) return; // the page saves the reader's place
       window.hasLeft = true;
       event.preventDefault();
     });
