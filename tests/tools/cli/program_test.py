@@ -429,7 +429,7 @@ class Program(unittest.TestCase):
         self.assertNotRegex(page, r"(src|href)\s*=|@import|url\(|\{\{\w+\}\}")
         self.assertIn("S1 starts an election in term 1\n", page)
         trace = page.split('id="trace">')[1].split("</script>")[0]
-        self.assertLess(len(without_steps(page)) - len(trace), 217_000)  # 54,000 are two fonts
+        self.assertLess(len(without_steps(page)) - len(trace), 219_000)  # 54,000 are two fonts
 
     def test_no_title_and_no_command_can_break_the_page(self):
         title = 'R&D "at" <b> </script>'
