@@ -168,6 +168,7 @@ inBook('a run is read, and what is wrong stands at its question', pageOf(candida
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
 
     await page.evaluate(() => window.navigation.addEventListener('navigate', (event) => {
+      if (event.destination.sameDocument) return; // the page saves the reader's place
       window.hasLeft = true;
       event.preventDefault();
     }));
