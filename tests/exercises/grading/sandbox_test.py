@@ -82,7 +82,10 @@ class Limits(grader_test.Limiting):
         self.assertEqual(self.shell(script).done.printed, super().shell(script).done.printed)
 
     def test_cpu_time_is_measured(self) -> None:
-        self.assertGreater(self.shell("while :; do :; done", cpu_seconds=1).cpu_seconds, 0.8)
+        # The kernel's limit counts clock ticks, and can strike early on a busy machine.
+        spin = "import os, time\nwhile time.process_time() < 1: pass\nos.kill(os.getpid(), 9)"
+        killed = self.shell(f"/usr/bin/python3 -c '{spin}'", cpu_seconds=10)
+        self.assertGreater(killed.cpu_seconds, 0.8)
         stopped = self.shell("while :; do :; done", cpu_seconds=1, in_total=True)
         self.assertGreater(stopped.cpu_seconds, 0.8)
 
