@@ -4,6 +4,7 @@ The C++ solutions in them are built and run by the tests that CMakeLists.txt reg
 """
 
 import json
+import re
 import shutil
 import subprocess
 import sys
@@ -20,6 +21,12 @@ from retired import RETIRED  # noqa: E402
 
 RETIRED_NAMES = {one.name for one in RETIRED}
 COMPILER = ["ccache", "g++"] if shutil.which("ccache") else ["g++"]
+
+
+def count_solved(listed: str) -> int:
+    """Adds up the parts' lines in the tutor's list."""
+    parts = re.findall(r"(\d+) of \d+ exercises solved(?:, and (\d+) optional)?", listed)
+    return sum(int(main) + int(optional or 0) for main, optional in parts)
 
 
 class TutorTest(ProgramTest):
@@ -53,7 +60,7 @@ class TutorTest(ProgramTest):
                      if name not in RETIRED_NAMES and not name.startswith("own-raft"))
         listed = self.tutor("list")
         self.assertNotIn("not understood", " ".join(listed.split()))
-        self.assertRegex(listed, rf"\b{solved} of \d+")
+        self.assertEqual(count_solved(listed), solved)
         return listed
 
     def points(self, exercises: list[Path]) -> list[int]:
@@ -208,7 +215,7 @@ class Release8da6f341(TutorTest):
         self.exercises = self.unpack("8da6f341")
 
     def test_progress_survives_the_next_change(self) -> None:
-        self.assertRegex(self.tutor("list"), r"\b10 of \d+")
+        self.assertEqual(count_solved(self.tutor("list")), 10)
         before = self.progress()
         self.assertIn("Hint 3 of 3", self.tutor("hint", "2.3"))
         name = "02-election/03-split-vote"
@@ -241,7 +248,7 @@ class Release8c49f260(TutorTest):
         self.exercises = self.unpack("8c49f260")
 
     def test_every_line_of_the_progress_file_is_understood(self) -> None:
-        self.assertRegex(self.check_progress(), r"\b15 of \d+")
+        self.assertEqual(count_solved(self.check_progress()), 15)
 
     def test_answers_and_scenarios_still_solve_their_exercises(self) -> None:
         self.check_answers(self.exercises)
