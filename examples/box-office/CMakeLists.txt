@@ -16,8 +16,11 @@ else()
   find_package(raft 0.10 REQUIRED COMPONENTS testing OPTIONAL_COMPONENTS net)
 endif()
 
+# A glob would read brackets in the folder's path as a pattern.
+string(REGEX REPLACE "([][*?])" "[\\1]" escaped "${CMAKE_CURRENT_LIST_DIR}")
+
 # The programs that run on the test cluster. try.cpp is for the book's experiments.
-file(GLOB sources CONFIGURE_DEPENDS fuzz.cpp try.cpp)
+file(GLOB sources CONFIGURE_DEPENDS ${escaped}/fuzz.cpp ${escaped}/try.cpp)
 foreach(source ${sources})
   cmake_path(GET source STEM name)
   add_executable(${name} ${source})
@@ -25,7 +28,7 @@ foreach(source ${sources})
 endforeach()
 
 # The service needs gRPC. Readers of the book add its file in chapter 17.
-file(GLOB service CONFIGURE_DEPENDS service.cmake)
+file(GLOB service CONFIGURE_DEPENDS ${escaped}/service.cmake)
 if(service)
   include(${service})
 endif()

@@ -36,7 +36,8 @@ target_compile_options(box-office-protocol PUBLIC -Wno-cpp) # Debian's Abseil in
 if(TARGET try)
   target_link_libraries(try PRIVATE box-office-protocol)
 endif()
-file(GLOB main CONFIGURE_DEPENDS ${here}/main.cpp)
+string(REGEX REPLACE "([][*?])" "[\\1]" escaped "${here}") # as in CMakeLists.txt
+file(GLOB main CONFIGURE_DEPENDS ${escaped}/main.cpp)
 if(NOT main)
   return()
 endif()
