@@ -15,10 +15,12 @@ sys.path.append(str(Path(__file__).resolve().parents[2] / "raftd/service"))
 from cluster import free_ports  # noqa: E402
 from failing_calls import (  # noqa: E402
     ERROR, KILL, LASTING_ERROR, Environment, FailingCalls, Injection, Outcome, file_states)
-from key_list import DEADLINE  # noqa: E402
+from key_list import DEADLINE, Replica, eventually  # noqa: E402
 
 KEY_LIST = Path(sys.argv[1]).resolve()
-KEYS = [f"k{number}" for number in range(120)]  # a snapshot, and entries after it
+KEYS = [f"k{number}" for number in range(160)]
+SNAPSHOT_DUE = 150  # key-list takes its first snapshot after 100 to 150 entries, at random
+os.environ["KEY_LIST_QUICK"] = "1"
 
 
 class Replicas(unittest.TestCase):
@@ -33,12 +35,16 @@ class Replicas(unittest.TestCase):
                  environment: Environment | None = None) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
             [KEY_LIST, verb, self.folder / cluster, cluster, "1", self.member, *more],
-            env=os.environ | {"KEY_LIST_QUICK": "1"} | (environment or self.calls.environment()),
+            env=os.environ | (environment or self.calls.environment()),
             input=lines, capture_output=True, encoding="utf-8", timeout=DEADLINE, check=False)
 
     def fill(self) -> None:
-        self.key_list("start", "old", lines="".join(f"put {key}\n" for key in KEYS))
-        self.assertTrue(list(self.folder.glob("old/log/0*.snapshot")))
+        """Leaves a snapshot, and entries after it."""
+        with Replica([KEY_LIST, "start", self.folder / "old", "old", "1", self.member]) as replica:
+            for count, key in enumerate(KEYS, start=1):
+                self.assertEqual(replica.call(f"put {key}"), str(count))
+                if count == SNAPSHOT_DUE:  # another thread writes it
+                    eventually(lambda: list(self.folder.glob("old/log/0*.snapshot")))
 
     def keys(self, cluster: str) -> list[str]:
         done = self.key_list("start", cluster, lines="keys\n")

@@ -101,7 +101,11 @@ TEST_F(OneReplica, limits_the_requests_that_queue_up_during_a_call) {
   for (std::size_t i = 0; i < 2 * limit + 9; ++i) propose_and_count("");
   EXPECT_EQ(rejected, 10U) << "the blocked command is pending too";
   machine.released.count_down();
-  ASSERT_TRUE(fixtures::eventually([&] { return applied + rejected == 2 * limit + 9; }));
+  // With sanitizers, all of them can take longer than one deadline.
+  for (std::size_t done = 0; done < 2 * limit + 9; done = applied + rejected) {
+    ASSERT_TRUE(fixtures::eventually([&] { return applied + rejected > done; }));
+  }
+  EXPECT_EQ(applied + rejected, 2 * limit + 9);
   EXPECT_EQ(applied, limit - 1);
   EXPECT_EQ(on_callers_thread, 10U);
 }
