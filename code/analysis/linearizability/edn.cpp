@@ -6,7 +6,7 @@
 #include <charconv>
 #include <utility>
 
-#include "analysis/text/in_quotes.h"
+#include "analysis/text/quoted_text.h"
 
 namespace raft {
 namespace {

@@ -9,6 +9,7 @@
 #include "analysis/log_analysis/commands.h"
 #include "analysis/log_analysis/rows.h"
 #include "analysis/log_analysis/wording.h"
+#include "analysis/text/quoted_text.h"
 
 namespace raft::log_analysis {
 namespace {
@@ -33,19 +34,10 @@ bool can_start_with_no_op(const Leadership& step, const Commands& drawn) {
   return step.appended() > 0 && (first == drawn.end() || first->second == no_op);
 }
 
-std::string string_literal(std::string_view text) {
-  std::string literal = "\"";
-  for (const char c : text) {
-    if (c == '"' || c == '\\') literal += '\\';
-    literal += c;
-  }
-  return literal + '"';
-}
-
 std::string command_literal(const std::string& command) {
   if (command == no_op) return "\"\"";  // the program takes an empty command for a no-op
   const auto is_plain = [](char c) { return c == '=' || is_digit(c) || (c >= 'a' && c <= 'z'); };
-  return std::ranges::all_of(command, is_plain) ? command : string_literal(command);
+  return std::ranges::all_of(command, is_plain) ? command : quoted_text(command);
 }
 
 class ScenarioWriter {
@@ -84,7 +76,7 @@ class ScenarioWriter {
   // A scenario's servers are S1, S2 and so on, whatever the drawing calls them.
   void write_note(std::string note, bool with_key) {
     if (with_key && !renamed_.empty()) note += " Names in the drawing: " + listed(renamed_) + ".";
-    text_ += fmt::format("\nnote {}\n", string_literal(note));
+    text_ += fmt::format("\nnote {}\n", quoted_text(note));
   }
 
   void write_repeated(std::size_t count, const std::vector<std::string>& lines) {

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "analysis/rendering/message_words.h"
-#include "analysis/text/in_quotes.h"
+#include "analysis/text/quoted_text.h"
 #include "analysis/text/readable.h"
 #include "analysis/text/typography.h"
 #include "analysis/trace/cases.h"

@@ -6,7 +6,7 @@
 #include <array>
 
 #include "analysis/rendering/words.h"
-#include "analysis/text/in_quotes.h"
+#include "analysis/text/quoted_text.h"
 #include "sim/scenario/scenario_printer.h"
 #include "sim/scenario/scenario_text.h"
 
