@@ -1,6 +1,7 @@
 #include "raft/testing/diagnosis.h"
 
 #include <algorithm>
+#include <chrono>
 #include <cstddef>
 #include <functional>
 #include <thread>
@@ -180,9 +181,15 @@ Diagnosis diagnose(Laboratory laboratory, const std::vector<LoggedCommand>& comm
   Experiment plain = commands_alone(applying(commands));
   plain.shuffles_heap = true;
   const Check varies = [&](const Experiment& one) { return repeat(laboratory, one, 10).last; };
-  // A clock that counts seconds makes at most one of these quick repetitions differ.
-  const Disagreement quick = repeat(laboratory, plain, 50);
-  if (quick.count > 1) return shrink({Cause::nondeterminism, plain, *quick.last}, varies);
+  constexpr int tries = 50;
+  const auto began = std::chrono::steady_clock::now();
+  const Disagreement quick = repeat(laboratory, plain, tries);
+  // A clock that counts seconds makes one repetition differ for each tick. If most of them differ,
+  // we cannot blame it, however slow the machine is.
+  const auto ticks = 1 + (std::chrono::steady_clock::now() - began) / std::chrono::seconds(1);
+  if (quick.count > ticks || quick.count > tries / 2) {
+    return shrink({Cause::nondeterminism, plain, *quick.last}, varies);
+  }
   if (auto found = ClockTest(laboratory, commands).finish()) return *std::move(found);
   if (auto found = Search(laboratory, commands).run()) return *std::move(found);
   return quick.last ? Diagnosis{Cause::nondeterminism, plain, *quick.last} : Diagnosis{};

@@ -5,11 +5,15 @@
 #include "raft/testing/fuzz.h"
 
 #include <algorithm>
+#include <chrono>
 #include <cstdlib>
 #include <iostream>
+#include <memory>
+#include <thread>
 #include <tuple>
 
 #include "raft/testing/box_office.h"
+#include "raft/testing/diagnosis.h"
 #include "raft/testing/machines.h"
 
 namespace cluster_tests::fuzzing {
@@ -78,6 +82,23 @@ TEST(Fuzz, finds_a_clock_even_in_one_short_run) {
   FuzzOptions options = box_office_test(Mistake::clock);
   options.seeds = 1;
   expect_failure(options, Cause::clock, "reads a clock", 8);
+}
+
+TEST(Fuzz, tells_a_clock_from_a_random_number_on_a_slow_machine) {
+  const auto cause_of = [](Mistake mistake) {
+    FuzzOptions options = box_office_test(mistake);
+    int machines = 0;
+    options.machine = [&] {
+      // Each of the first repetitions pauses between its two runs, for three seconds in all.
+      if (++machines <= 100 && machines % 2 == 0) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(60));
+      }
+      return std::make_unique<BoxOffice>(mistake);
+    };
+    return raft::testing::diagnose({options, {}}, {{.bytes = "book s1 n1"}}).cause;
+  };
+  EXPECT_EQ(cause_of(Mistake::clock), Cause::clock);
+  EXPECT_EQ(cause_of(Mistake::random_number), Cause::nondeterminism);
 }
 
 TEST(Fuzz, finds_a_random_number) {
