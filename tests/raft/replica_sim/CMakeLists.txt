@@ -9,6 +9,8 @@ test_program(replica_sim-tests raft-member-simulation
   slow_link_test.cpp slow_machine_test.cpp)
 target_link_libraries(replica_sim-tests PRIVATE raft-member-switchable raft-net raft-simulation)
 add_test(NAME replica_sim.short_campaign COMMAND replica_sim-tests)
+# Sanitizers make it about 40 times slower.
+set_tests_properties(replica_sim.short_campaign PROPERTIES TIMEOUT 3600)
 # This takes too long without optimization.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
   add_area_test(NAME replica_sim.long_campaign AREAS long

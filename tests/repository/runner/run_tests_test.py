@@ -133,7 +133,8 @@ class SampleProject(unittest.TestCase):
         self.assertEqual(started(self.ctest("--test-dir", "build")), ["first"])
 
     def test_ctest_has_a_default_timeout(self) -> None:
-        self.assertIn("Test timeout computed to be: 1800", self.ctest("--test-dir", "build", "-V"))
+        for options in (["--test-dir", "build"], ["--preset", "release", "-R", "^first$"]):
+            self.assertIn("Test timeout computed to be: 1800", self.ctest(*options, "-V"))
 
 
 class PlainCMake(unittest.TestCase):
