@@ -99,9 +99,9 @@ set_up_host_libraries() {
   [[ -d build/tools/other-boost ]] ||
     unpack_with_apt libboost1.81-dev "unpacking Boost 1.81 into build/tools" other-boost \
       extract_package libboost1.81-dev usr/include build/tools/other-boost
-  [[ -d build/tools/libcxx-22 ]] ||
+  [[ -d build/tools/debian-libcxx ]] ||
     unpack_with_apt libc++-22-dev "unpacking libc++ into build/tools" libcxx \
-      extract_package libc++-22-dev usr/lib/llvm-22 build/tools/libcxx-22
+      extract_package libc++-22-dev usr/lib build/tools/debian-libcxx
 }
 
 # etcd, Prometheus, Patroni and PostgreSQL are only unpacked, because installing their packages

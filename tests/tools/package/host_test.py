@@ -19,7 +19,7 @@ import symbols
 
 ROOT = Path(__file__).resolve().parents[3]
 OTHER_BOOST = ROOT / "build/tools/other-boost"
-LIBCXX = ROOT / "build/tools/libcxx-22"
+LIBCXX = ROOT / "build/tools/debian-libcxx/llvm-22"
 CLANG = "clang++-22"
 TIMEOUT = 120  # seconds
 
