@@ -17,6 +17,8 @@ MY = (Path(os.path.abspath(os.path.expanduser(
     os.environ.get("RAFT_EXERCISES_DIR") or "~/raft-exercises"))) if INSTALLED else ROOT / "my")
 
 REFERENCE = re.compile(r"(?<![\w/.~-])(?:\./learn\b|(?:my|code|docs|exercises)/[\w./-]*)")
+# It compiles, so a block of commands that begins with it can only be typed in a checkout.
+CHECKOUT_COMMAND = "./learn box-office"
 
 
 def for_shell(path: Path) -> str:
@@ -28,7 +30,9 @@ def for_shell(path: Path) -> str:
 
 def localized(text: str) -> str:
     """Text that was written for a checkout, with the commands and paths that this reader has."""
-    return REFERENCE.sub(installed_form, text) if INSTALLED else text
+    if not INSTALLED or text.lstrip().startswith(CHECKOUT_COMMAND):
+        return text
+    return REFERENCE.sub(installed_form, text)
 
 
 def installed_form(found: re.Match[str]) -> str:

@@ -24,6 +24,7 @@ PREFIX = Path(os.environ.get("RAFT_PREFIX", "/usr")).resolve()
 DATA = PREFIX / "share/raft-book"
 TIMEOUT = 900  # seconds
 CHECKOUT_ONLY = re.compile(r"\./learn|(?<![\w/.~-])(build|my|code|docs)/|root of the repository")
+FOR_A_CHECKOUT = re.compile(r"in\sa\scheckout[^:.]*:\n\n    \./learn .*\n(?:    .*\n)*")
 
 
 class Installed(unittest.TestCase):
@@ -41,7 +42,7 @@ class Installed(unittest.TestCase):
                               encoding="utf-8", timeout=TIMEOUT, check=False)
         if status is not None:
             self.assertEqual(done.returncode, status, f"{command}\n{done.stdout}")
-        self.assertNotRegex(done.stdout, CHECKOUT_ONLY, command)
+        self.assertNotRegex(FOR_A_CHECKOUT.sub("", done.stdout), CHECKOUT_ONLY, command)
         for path in re.findall(re.escape(str(DATA)) + r"/((?:code|docs)/[\w./-]*\w)", done.stdout):
             self.assertTrue((DATA / path).exists(), f"{command} names {path}")
         return done.stdout
