@@ -233,6 +233,10 @@ class Incarnations(PeerPort):
         wait_until(lambda: "serving HTTP" in founder.log()[founder.before:])
         connection = founder.connection()
         connection.request("POST", "/v3/kv/put", json.dumps({"key": b64("k")}))
+        # A shutdown resets a connection that it has not yet read, so wait for a later one's turn.
+        later = self.enterContext(contextlib.closing(founder.connection()))
+        later.request("GET", "/version")
+        self.assertEqual(later.getresponse().status, 200)
         cluster.members[1].process.send_signal(signal.SIGCONT)
         self.assertEqual(connection.getresponse().status, 503)
         self.assertEqual(founder.ended(), 2)

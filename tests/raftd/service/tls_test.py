@@ -252,10 +252,7 @@ class Certificates(unittest.TestCase):
         for name in ("ca.crt", "ca.key"):
             os.remove(self.made(name))
             os.symlink(name, self.made(name))  # a loop, so that stat fails
-        done = subprocess.run([RAFTD, "certs", os.path.join(self.folder, "certs")], check=False,
-                              capture_output=True, encoding="utf-8", timeout=PATIENCE)
-        self.assertEqual(done.returncode, 1)
-        self.assertIn("cannot check whether", done.stderr)
+        self.check_certs_changes_nothing("must be a CA certificate and its key")
 
     def test_a_key_that_others_can_read_is_refused(self):
         os.chmod(self.made("member.key"), 0o644)
