@@ -1,7 +1,7 @@
 # The warnings and other options for every file of a top-level build.
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion)
 # Debian's Abseil, which gRPC uses, includes <ciso646>, and that has a #warning in libstdc++.
-add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-cpp>)
+add_compile_options(-Wno-cpp)
 option(RAFT_WERROR "Stop the build at the first compiler warning" OFF)
 if(RAFT_WERROR)
   add_compile_options(-Werror)
