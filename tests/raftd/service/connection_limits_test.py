@@ -141,7 +141,9 @@ class Streams(SingleMember):
                                            for stream in streams))
             received = b""
             while received.count(request[1:]) < len(streams):  # each response repeats the ID
-                received += read_until(client.socket, b"\0")
+                more = client.socket.recv(1 << 16)
+                self.assertTrue(more, "the member closed the connection")
+                received += more
             answered += streams
             if batch < 29:  # one large burst exceeds the rate for resets even on a slow machine
                 continue
