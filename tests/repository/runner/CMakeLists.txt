@@ -1,10 +1,8 @@
 # Labels every test, and writes test-programs.txt: on each line, a target and the labels of the
 # tests that need it. Add this directory last, because it reads all the others.
 
-# A plain ctest gets the presets' default timeout from this file, which `ctest --preset` ignores.
-file(READ ${PROJECT_SOURCE_DIR}/CMakePresets.json presets)
-string(JSON timeout GET "${presets}" testPresets 0 execution timeout)
-file(WRITE ${PROJECT_BINARY_DIR}/DartConfiguration.tcl "TimeOut: ${timeout}\n")
+# The default timeout. `ctest --preset` ignores this file, so CMakePresets.json repeats it.
+file(WRITE ${PROJECT_BINARY_DIR}/DartConfiguration.tcl "TimeOut: 1800\n")
 
 function(label_directory directory)
   get_directory_property(folder DIRECTORY ${directory} DEFINITION FOLDER_AREA)

@@ -133,8 +133,12 @@ class SampleProject(unittest.TestCase):
         self.assertEqual(started(self.ctest("--test-dir", "build")), ["first"])
 
     def test_ctest_has_a_default_timeout(self) -> None:
-        for options in (["--test-dir", "build"], ["--preset", "release", "-R", "^first$"]):
-            self.assertIn("Test timeout computed to be: 1800", self.ctest(*options, "-V"))
+        expected = "Test timeout computed to be: 1800"
+        self.assertIn(expected, self.ctest("--test-dir", "build", "-V"))
+        presets = self.root / "CMakePresets.json"
+        self.addCleanup(presets.write_bytes, presets.read_bytes())
+        shutil.copy(HERE.parents[2] / "CMakePresets.json", presets)
+        self.assertIn(expected, self.ctest("--preset", "release", "-R", "^first$", "-V"))
 
 
 class PlainCMake(unittest.TestCase):
