@@ -90,7 +90,8 @@ TEST(Fuzz, tells_a_clock_from_a_random_number_on_a_slow_machine) {
     int machines = 0;
     options.machine = [&] {
       // Each of the first repetitions pauses between its two runs, for three seconds in all.
-      if (++machines <= 100 && machines % 2 == 0) {
+      ++machines;
+      if (machines <= 100 && machines % 2 == 0) {
         std::this_thread::sleep_for(std::chrono::milliseconds(60));
       }
       return std::make_unique<BoxOffice>(mistake);
