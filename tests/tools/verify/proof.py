@@ -54,7 +54,7 @@ class Judge:
         self.headers.write_text("".join(f"#include <{name}>\n" for name in STANDARD_HEADERS),
                                 encoding="utf-8")
         faster = ["-fpch-instantiate-templates"] if "clang" in compiler else []
-        subprocess.run([compiler, *OPTIONS, *faster, "-x", "c++-header", self.headers, "-o",
+        subprocess.run([compiler, *OPTIONS, *faster, "-c", "-x", "c++-header", self.headers, "-o",
                         f"{self.headers}.gch"], check=True)
         self.wrapper = directory / "compiler"
         self.wrapper.write_text(CACHING_COMPILER, encoding="utf-8")
