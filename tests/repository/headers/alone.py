@@ -89,7 +89,7 @@ def precompile(code, compiler, folder):
              for name in STANDARD.findall((code / path).read_text(encoding="utf-8"))}
     header = Path(folder) / "standard.h"
     header.write_text("".join(f"#include <{name}>\n" for name in sorted(names)), encoding="utf-8")
-    error = compiled(compiler, ["-x", "c++-header", str(header), "-o", f"{header}.gch"])
+    error = compiled(compiler, ["-c", "-x", "c++-header", str(header), "-o", f"{header}.gch"])
     if error:
         sys.exit(error)
     return header
