@@ -196,7 +196,8 @@ visitor('a server has its menu while a script plays, and the run goes on', {}, a
 });
 
 visitor('the keyboard opens the menu, chooses, and gets the focus back', {}, async (page) => {
-  await leader(page);
+  // Until S2 has the leader's no-op, the others would deny it their votes.
+  await page.locator('.log-grid .done').nth(4).waitFor();
   await page.locator('.disc[data-name=S2]').focus();
   for (const key of ['Enter', 'ArrowDown', 'Enter']) await page.keyboard.press(key, { delay: 300 });
   assert.equal(await page.getAttribute(':focus', 'data-name'), 'S2');
