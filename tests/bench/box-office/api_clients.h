@@ -12,12 +12,14 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <stdexcept>
 #include <string>
 #include <string_view>
+#include <system_error>
 
 #include "load.h"
 
@@ -30,6 +32,7 @@ class Connection {
   Connection(SSL_CTX* context, std::uint16_t port, std::string_view protocol)
       : tls_(SSL_new(context), SSL_free) {
     const int descriptor = socket(AF_INET, SOCK_STREAM, 0);
+    if (descriptor < 0) throw std::system_error(errno, std::generic_category(), "socket");
     BIO* const stream = BIO_new_socket(descriptor, BIO_CLOSE);
     SSL_set_bio(tls_.get(), stream, stream);
     SSL_set_read_ahead(tls_.get(), 1);

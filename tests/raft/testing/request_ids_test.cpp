@@ -95,6 +95,7 @@ TEST(ARequestId, is_never_rejected_after_an_unknown_attempt) {
   EXPECT_THAT(*result, is_unknown(no_leader));
 }
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): it misses the options' destructor
 TEST(ARequestId, lasts_for_its_lifetime_through_changes_of_leader) {
   Cluster cluster({.machine = counter(), .request_id_lifetime = 10s});
   cluster.run_for(20s);
@@ -117,6 +118,7 @@ TEST(ARequestId, ends_its_retries_before_it_can_expire) {
   EXPECT_FALSE(follower.propose({.request_id = "a", .timeout = 1h}, "add"));
   EXPECT_LE(cluster.now() - start, 520ms);
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 TEST(AFullTable, rejects_new_ids_and_forgets_none_early) {
   Cluster cluster(

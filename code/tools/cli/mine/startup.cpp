@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 
+#include "raft/core/ensure.h"
 #include "tools/cli/console/reader_program.h"
 #include "tools/cli/mine/compared_run.h"
 #include "tools/cli/mine/crash_report.h"
@@ -26,7 +27,9 @@ const Version& version() {
 }
 
 std::unique_ptr<plain_host::Database> make_readers_database(const Setup& setup, RuleSet disabled) {
-  return compared(version().make_database(setup, disabled), setup);
+  const plain_host::MakeDatabase make = version().make_database;
+  ensure(make != nullptr, "only a program with a database runs on a database's node");
+  return compared(make(setup, disabled), setup);
 }
 
 std::optional<int> number_of(std::string_view rule) {
