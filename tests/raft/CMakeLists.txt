@@ -9,6 +9,10 @@ raft_tests(testing raft-testing)
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
   add_area_test(NAME testing.thousand_seeds COMMAND testing-tests --gtest_filter=Fuzz.passes_* AREAS long)
   set_tests_properties(testing.thousand_seeds PROPERTIES ENVIRONMENT RAFT_SEEDS=1000)
+  # So slow that a clock would tick in every repetition.
+  add_area_test(NAME testing.very_slow_machine AREAS long
+    COMMAND testing-tests --gtest_filter=Fuzz.finds_a_random_number_on_a_slow_machine)
+  set_tests_properties(testing.very_slow_machine PROPERTIES ENVIRONMENT RAFT_PAUSE_MS=1000)
   tests_use(testing-tests AREAS long)
 endif()
 

@@ -84,22 +84,25 @@ TEST(Fuzz, finds_a_clock_even_in_one_short_run) {
   expect_failure(options, Cause::clock, "reads a clock", 8);
 }
 
-TEST(Fuzz, tells_a_clock_from_a_random_number_on_a_slow_machine) {
-  const auto cause_of = [](Mistake mistake) {
-    FuzzOptions options = box_office_test(mistake);
-    int machines = 0;
-    options.machine = [&] {
-      // Each of the first repetitions pauses between its two runs, for three seconds in all.
-      ++machines;
-      if (machines <= 100 && machines % 2 == 0) {
-        std::this_thread::sleep_for(std::chrono::milliseconds(60));
-      }
-      return std::make_unique<BoxOffice>(mistake);
-    };
-    return raft::testing::diagnose({options, {}}, {{.bytes = "book s1 n1"}}).cause;
+// Each of the diagnosis's 50 repetitions pauses between its two runs.
+Cause cause_on_a_slow_machine(Mistake mistake, std::chrono::milliseconds pause) {
+  FuzzOptions options = box_office_test(mistake);
+  int machines = 0;
+  options.machine = [&] {
+    if (++machines <= 100 && machines % 2 == 0) std::this_thread::sleep_for(pause);
+    return std::make_unique<BoxOffice>(mistake);
   };
-  EXPECT_EQ(cause_of(Mistake::clock), Cause::clock);
-  EXPECT_EQ(cause_of(Mistake::random_number), Cause::nondeterminism);
+  return raft::testing::diagnose({options, {}}, {{.bytes = "book s1 n1"}}).cause;
+}
+
+TEST(Fuzz, finds_a_clock_on_a_slow_machine) {
+  EXPECT_EQ(cause_on_a_slow_machine(Mistake::clock, std::chrono::milliseconds(60)), Cause::clock);
+}
+
+TEST(Fuzz, finds_a_random_number_on_a_slow_machine) {
+  const char* const given = std::getenv("RAFT_PAUSE_MS");
+  const std::chrono::milliseconds pause(given != nullptr ? std::stoi(given) : 60);
+  EXPECT_EQ(cause_on_a_slow_machine(Mistake::random_number, pause), Cause::nondeterminism);
 }
 
 TEST(Fuzz, finds_a_random_number) {
