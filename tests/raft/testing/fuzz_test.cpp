@@ -89,7 +89,8 @@ Cause cause_on_a_slow_machine(Mistake mistake, std::chrono::milliseconds pause) 
   FuzzOptions options = box_office_test(mistake);
   int machines = 0;
   options.machine = [&] {
-    if (++machines <= 100 && machines % 2 == 0) std::this_thread::sleep_for(pause);
+    ++machines;
+    if (machines <= 100 && machines % 2 == 0) std::this_thread::sleep_for(pause);
     return std::make_unique<BoxOffice>(mistake);
   };
   return raft::testing::diagnose({options, {}}, {{.bytes = "book s1 n1"}}).cause;
